@@ -7,6 +7,7 @@
 mod contents;
 mod drawing;
 mod layout;
+mod missed;
 
 pub mod palette;
 mod room;

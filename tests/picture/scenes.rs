@@ -241,7 +241,7 @@ fn every_imported_diagram_gets_a_picture_and_one_that_holds_opens_with_its_work_
 }
 
 #[test]
-fn a_row_that_lacks_a_change_is_not_called_missing_and_only_unused_wires_are_red() {
+fn a_row_that_lacks_a_change_is_not_called_missing_and_only_the_first_unused_wire_is_red() {
     let run = Run::of(
         "\
 scenario refund
@@ -276,7 +276,7 @@ promise one db.refunds.changes where change = 'update' for each db.refunds match
     let scene = Scene::of(&run.pictured(Language::En), &wiring, Moment::End);
     let svg = picture::svg((&wiring, &layout, &scene), None, Palette::Page, Language::En);
     let red = svg.matches("stroke-linejoin=\"round\" stroke=\"var(--bad)\"").count();
-    assert_eq!(red, 2, "the publish and the call, not the insert");
+    assert_eq!(red, 1, "the publish, not the insert before it or the call after it");
 }
 
 #[test]

@@ -46,21 +46,25 @@ pub fn svg(
         .as_ref()
         .and_then(|motion| Some((route_of(motion)?, motion)));
     let mut labels = Vec::new();
-    let is_drawn = |route: &&Route| !route.is_spare || scene.missed.contains(&route.wire);
+    let missed = Vec::from_iter(layout.routes.iter().filter(|route| scene.missed.contains(&route.wire)));
+    // Another wire on the way of a missed one would fill the gaps between its dashes.
+    let is_drawn = |route: &&Route| !route.is_spare && missed.iter().all(|missed| missed.points != route.points);
     let routes = layout.routes.iter().filter(is_drawn);
     let used_way = active
         .as_ref()
         .and_then(|(used, _)| layout.routes.iter().find(|route| route.wire == used.wire));
     for route in routes.filter(|route| used_way.is_none_or(|used| used.points != route.points)) {
         let wire = &wiring.wires[route.wire];
-        let is_missed = scene.missed.contains(&route.wire);
-        let colour = if is_missed { "bad" } else { "line-strong" };
-        pen.stroke(&route.path(false), colour, 1.25, is_missed);
+        pen.stroke(&route.path(false), "line-strong", 1.25, false);
         for (is_shown, is_inward) in [(wire.is_inward, true), (wire.is_outward, false)] {
             if is_shown {
-                pen.fill(&route.head(is_inward), colour);
+                pen.fill(&route.head(is_inward), "line-strong");
             }
         }
+    }
+    for route in missed {
+        pen.stroke(&route.path(false), "bad", 2.25, true);
+        pen.fill(&route.head(false), "bad");
     }
     if let Some((route, motion)) = active {
         let colour = if motion.is_refused {

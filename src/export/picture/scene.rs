@@ -1,9 +1,9 @@
 //! The state of all boxes at the play head, in words.
 
+use super::missed::missed_wires;
 use super::wiring::{WireTarget, targets};
 use super::{Moment, PicturedRun, Wiring};
 use crate::analysis::journey::{HopKind, ItemId};
-use crate::analysis::story::BreachKind;
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::base::texts;
@@ -24,7 +24,7 @@ pub struct Scene {
     /// "down", for a party that does not answer.
     pub(super) outages: BTreeMap<Party, &'static str>,
     pub motion: Option<Motion>,
-    /// The wires that a missing effect would have come by, as indices.
+    /// The wires at which the way to a missing effect breaks off, as indices.
     pub(super) missed: BTreeSet<usize>,
 }
 
@@ -142,40 +142,11 @@ impl Scene {
             outages: down.map(|party| (party, texts::picture_down(run.language))).collect(),
             motion: now.event.and_then(|event| now.motion(event)),
             missed: if now.is_over {
-                run.missed_wires(wiring)
+                missed_wires(run, wiring)
             } else {
                 BTreeSet::new()
             },
         }
-    }
-}
-
-impl PicturedRun<'_> {
-    /// Walks from each missing effect back along the wires, up to a place that its item has reached.
-    fn missed_wires(&self, wiring: &Wiring) -> BTreeSet<usize> {
-        let mut missed = BTreeSet::new();
-        for breach in self.breaches.iter().filter(|breach| breach.kind == BreachKind::Missing) {
-            let has_reached = |target: WireTarget| {
-                self.journeys.hops().iter().any(|hop| {
-                    WireTarget::Relation(hop.entry.relation) == target
-                        && self.journeys.of_entry(hop.entry) == breach.items
-                })
-            };
-            let mut open = vec![WireTarget::Relation(breach.relation)];
-            while let Some(target) = open.pop() {
-                for (index, wire) in wiring.wires.iter().enumerate() {
-                    let writes = wire.is_outward && wire.label != texts::wire_select(self.language);
-                    if wire.target == target && writes && missed.insert(index) {
-                        let sources = wiring
-                            .wires
-                            .iter()
-                            .filter(|own| own.service == wire.service && own.is_inward);
-                        open.extend(sources.map(|own| own.target).filter(|source| !has_reached(*source)));
-                    }
-                }
-            }
-        }
-        missed
     }
 }
 
