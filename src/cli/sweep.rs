@@ -1,5 +1,6 @@
 //! The `sweep` command: lists the verdict for each single fault, or searches for the smallest combination that breaks a promise.
 
+mod overview;
 mod shared_search;
 mod strip;
 
@@ -20,7 +21,7 @@ use crate::analysis::verdict::{Verdict, assess};
 use crate::base::limits::CHECK_EVENTS;
 use crate::base::texts::Language;
 use crate::engine::simulation::{Trace, end_of, run};
-use crate::export::json::{PointReport, SweepReport};
+use crate::export::json::SweepReport;
 use crate::language::input::ScenarioPart;
 use crate::model::program::Scenario;
 use clap::Args;
@@ -28,6 +29,9 @@ use serde::Serialize;
 use shared_search::SharedSearch;
 use std::io::{self, IsTerminal, Write};
 use std::rc::Rc;
+
+/// Crash points with the same verdict that a terminal lists one by one.
+const LISTED_POINTS_MAX: usize = 3;
 
 /// Run a scenario once for each crash point, or search for the faults that break it
 #[derive(Debug, Args)]
@@ -114,7 +118,8 @@ impl SweepCommand {
         }
         if self.kinds.is_some() {
             let report = search.singles(scenario, points, workers);
-            let print = |out: &mut _| print_list(out, &report).and_then(|()| print_counts(out, &report, "faults"));
+            let print =
+                |out: &mut _| print_list(out, &report, usize::MAX).and_then(|()| print_counts(out, &report, "faults"));
             self.print_with_doubts(out, (text, scenario), (&report, report.verdict), print)?;
             return Ok(report.verdict);
         }
@@ -237,8 +242,12 @@ impl SweepCommand {
                 },
             );
         }
-        print_list(out, &report)?;
-        strip::print(out, points, verdicts)?;
+        print_list(out, &report, LISTED_POINTS_MAX)?;
+        if io::stdout().is_terminal() && !strip::fits_a_terminal(points, verdicts) {
+            overview::print(out, &scenario.program, points, verdicts)?;
+        } else {
+            strip::print(out, points, verdicts)?;
+        }
         output::notes(out, assumptions)?;
         output::notes(out, &spelling_notes(&scenario.program, result.verdict, Language::En))?;
         output::assumed_settings(out, scenario, length)?;
@@ -274,29 +283,46 @@ fn help_of_kinds() -> String {
     )
 }
 
-/// A script gets every point. On a terminal the healthy ones share a line.
-fn print_list(out: &mut impl Write, report: &SweepReport) -> io::Result<()> {
+/// A script gets every point. On a terminal the healthy ones share a line, and so do more than `listed_max` with another verdict.
+fn print_list(out: &mut impl Write, report: &SweepReport, listed_max: usize) -> io::Result<()> {
     writeln!(out, "{}", report.scenario)?;
-    let is_folded = |point: &&PointReport| point.verdict == Verdict::Healthy.name() && io::stdout().is_terminal();
-    let (folded, listed): (Vec<_>, Vec<_>) = report.points.iter().partition(is_folded);
-    if !folded.is_empty() {
-        let name = painted(style_of(Verdict::Healthy), format!("{:<14}", Verdict::Healthy));
-        writeln!(
-            out,
-            "  {name} {} of {}; `| cat` lists them",
-            folded.len(),
-            report.points.len()
-        )?;
+    if !io::stdout().is_terminal() {
+        return report
+            .points
+            .iter()
+            .try_for_each(|point| print_entry(out, point.verdict, &point.point));
     }
-    for point in listed {
-        let verdict = Verdict::all().find(|verdict| verdict.name() == point.verdict);
-        let name = painted(
-            verdict.map(style_of).unwrap_or_default(),
-            format!("{:<14}", point.verdict),
-        );
-        writeln!(out, "  {name} {}", point.point)?;
+
+    for (verdict, count) in report.counts.iter() {
+        let points = Vec::from_iter(report.points.iter().filter(|point| point.verdict == verdict));
+        if verdict == Verdict::Healthy.name() {
+            print_entry(
+                out,
+                verdict,
+                &format!("{count} of {}; `| cat` lists them", report.points.len()),
+            )?;
+        } else if points.len() > listed_max {
+            print_entry(
+                out,
+                verdict,
+                &format!("{} and {} more; `| cat` lists them", points[0].point, count - 1),
+            )?;
+        } else {
+            points
+                .iter()
+                .try_for_each(|point| print_entry(out, verdict, &point.point))?;
+        }
     }
     Ok(())
+}
+
+fn print_entry(out: &mut impl Write, verdict: &str, text: &str) -> io::Result<()> {
+    let style = Verdict::all().find(|known| known.name() == verdict).map(style_of);
+    writeln!(
+        out,
+        "  {} {text}",
+        painted(style.unwrap_or_default(), format!("{verdict:<14}"))
+    )
 }
 
 /// `points` names what was tried: "crash points" or "faults".

@@ -183,3 +183,27 @@ promise at most 1 d.t
         assert!(printed.contains(reason), "{printed}");
     }
 }
+
+/// `script` of util-linux gives the program a terminal.
+#[test]
+#[cfg(target_os = "linux")]
+fn a_terminal_gets_each_service_once() {
+    let file = File::new("terminal.crash", orders(3).replace("Shop on", "Shop x2 on").as_bytes());
+    let line = format!(
+        "'{}' sweep '{}' 2>/dev/null",
+        env!("CARGO_BIN_EXE_crashpoint"),
+        file.path()
+    );
+    let mut script = std::process::Command::new("script");
+    let output = script.args(["-qc", &line, "/dev/null"]).env("NO_COLOR", "1").output();
+    let printed = String::from_utf8(output.expect("`script` is installed").stdout).expect("UTF-8");
+    let expected = "
+  lost           after Shop.insert-t.1 and 5 more; `| cat` lists them
+
+  Shop  ✓ insert-t ✗ publish-q ✓
+
+  The worst crash after each step: ✓ healthy  ✗ lost
+";
+    assert!(printed.replace('\r', "").contains(expected), "{printed}");
+    assert!(out(&["sweep", file.path()]).contains("\n  Shop#2\n"));
+}

@@ -21,6 +21,9 @@ const WIDTH_MAX: usize = 66;
 /// Limit of strips for one process. The list above them is complete.
 const ROWS_MAX: usize = 12;
 
+/// Strips of all processes that leave room on a screen for the findings.
+const TERMINAL_ROWS_MAX: usize = 4;
+
 /// A step and the crash point after it, or only the crash point before the first step of a pass.
 #[derive(PartialEq)]
 struct StripCharacter<'a> {
@@ -47,16 +50,31 @@ pub(super) fn print(out: &mut impl Write, points: &[CrashPoint], verdicts: &[Ver
         writeln!(out, "\n  {}", painted(STRONG, process.label(1)))?;
         print_passes(out, &counted(passes))?;
     }
+    writeln!(out, "\n  A crash between two steps: {}", legend(verdicts))
+}
+
+/// True if the strips are few, and have no service twice.
+pub(super) fn fits_a_terminal(points: &[CrashPoint], verdicts: &[Verdict]) -> bool {
+    let (mut services, mut rows) = (BTreeSet::new(), 0);
+    for (process, passes) in passes(points, verdicts) {
+        if !services.insert(process.service) {
+            return false;
+        }
+        rows += counted(passes)
+            .iter()
+            .map(|(pass, _)| wrapped(pass).len())
+            .sum::<usize>();
+    }
+    rows <= TERMINAL_ROWS_MAX
+}
+
+pub(super) fn legend(verdicts: &[Verdict]) -> String {
     let shown: BTreeSet<Verdict> = verdicts.iter().copied().collect();
-    let legend = shown
+    let entries = shown
         .iter()
         .rev()
         .map(|verdict| format!("{} {}", mark(*verdict), verdict.name()));
-    writeln!(
-        out,
-        "\n  A crash between two steps: {}",
-        legend.collect::<Vec<_>>().join("  ")
-    )
+    entries.collect::<Vec<_>>().join("  ")
 }
 
 /// Returns the passes of each process, both in the order of the run. Passes of one process can overlap.
@@ -157,6 +175,6 @@ fn print_row(out: &mut impl Write, cells: &[StripCharacter<'_>], end: &str) -> i
     writeln!(out, "{INDENTATION}{}\n{INDENTATION}{strip}{end}", steps.trim_end())
 }
 
-fn mark(verdict: Verdict) -> String {
+pub(super) fn mark(verdict: Verdict) -> String {
     painted(style_of(verdict), verdict.symbol())
 }
