@@ -390,3 +390,13 @@ fn the_numbers_of_a_phantom_count_its_effect() {
     let numbers = assessed(&text).0.numbers(&support::read(&text), Language::En);
     assert_eq!(numbers, "0 bookings → 1 call to hotel.");
 }
+
+#[test]
+fn queues_and_outboxes_on_the_way_to_an_owed_effect_get_no_note() {
+    let saga = include_str!("fixtures/size/saga.crash");
+    assert_eq!(assessed(saga).1, [""; 0]);
+    assert_eq!(assessed(include_str!("fixtures/size/fan-out.crash")).1, [""; 0]);
+
+    let (_, notes) = assessed(&saga.replace("promise one", "promise at most one"));
+    assert_eq!(notes.len(), 4, "{notes:?}");
+}

@@ -50,6 +50,7 @@ named-dead-letters = Dead-Letter-Queue von { $name }
 named-database = Datenbank { $name }
 named-broker = Broker { $name }
 the-broker = der Broker
+entry-of-item = { $noun } zu { $item }
 effect-for = { $effect } zu { $cause }
 list-or = { $items } oder { $last }
 list-and = { $items } und { $last }

@@ -49,6 +49,8 @@ named-dead-letters = the dead-letter queue of “{ $name }”
 named-database = the database “{ $name }”
 named-broker = the broker “{ $name }”
 the-broker = the broker
+# Arguments: $noun, $item
+entry-of-item = the { $noun } of { $item }
 # Arguments: $cause, $effect
 effect-for = { $effect } for { $cause }
 # Arguments: $items, $last

@@ -21,8 +21,9 @@ mod writes;
 
 use crate::analysis::describe::LeaseWord;
 use crate::analysis::verdict::item_key::item_key;
-use crate::analysis::verdict::{self, Subject};
+use crate::analysis::verdict::{self, Subject, UuidNames};
 use crate::base::fact::{Change, EventId};
+use crate::base::generated_uuids::{generated_uuids_of, has_generated_uuid};
 use crate::base::texts::Language;
 use crate::base::value::{Row, Value};
 use crate::engine::simulation::{Lineage, Source, Trace};
@@ -69,6 +70,8 @@ pub struct Item {
     pub relation: Relation,
     /// "1003", "n-9921".
     pub key: String,
+    /// The relation that gives its noun: a message with the uuid of an order is named after that order.
+    named_after: Relation,
     /// The key, and the values by which the promise finds its effects.
     words: Vec<String>,
     /// The first version of its cause.
@@ -77,6 +80,18 @@ pub struct Item {
     is_numbered: bool,
     /// The ids of the messages that carry only this item.
     message_ids: Vec<String>,
+}
+
+impl Item {
+    /// The words that it has in every run. A crash changes the generated uuids of later items.
+    fn lasting_words(&self) -> &[String] {
+        // A long key has only the short form of its uuid.
+        let is_renamed = self.is_numbered && !generated_uuids_of(&self.row).is_empty();
+        if is_renamed || self.words.iter().any(|word| has_generated_uuid(word)) {
+            return std::slice::from_ref(&self.key);
+        }
+        &self.words
+    }
 }
 
 /// An item in any run of its program. Its [`ItemId`] can differ from run to run.
@@ -98,6 +113,7 @@ pub struct Journeys {
     events: Vec<Vec<ItemId>>,
     hops: Vec<Hop>,
     labels: BTreeMap<Entry, String>,
+    uuid_names: UuidNames,
     is_cut: bool,
     lease_word: LeaseWord,
     write_only: Vec<Relation>,
@@ -125,6 +141,7 @@ impl Journeys {
             events: Vec::new(),
             hops: Vec::new(),
             labels: BTreeMap::new(),
+            uuid_names: verdict::uuid_names(&trace.program, promises, &trace.last),
             lease_word: LeaseWord::KEYWORD,
             write_only: Vec::new(),
         };
@@ -161,15 +178,19 @@ impl Journeys {
     }
 
     pub(crate) fn identity(&self, item: ItemId) -> ItemIdentity {
-        let Item { relation, words, .. } = &self.items[item.0];
+        let item = &self.items[item.0];
         ItemIdentity {
-            relation: *relation,
-            words: words.clone(),
+            relation: item.relation,
+            words: item.lasting_words().to_vec(),
         }
     }
 
+    pub(crate) fn uuid_names(&self) -> &UuidNames {
+        &self.uuid_names
+    }
+
     pub(crate) fn find(&self, identity: &ItemIdentity) -> Option<ItemId> {
-        let is_same = |item: &Item| item.relation == identity.relation && item.words == identity.words;
+        let is_same = |item: &Item| item.relation == identity.relation && item.lasting_words() == identity.words;
         self.items.iter().position(is_same).map(ItemId)
     }
 
@@ -221,7 +242,13 @@ impl Journeys {
     /// "order 1003".
     pub fn name(&self, item: ItemId, language: Language) -> String {
         let item = &self.items[item.0];
-        verdict::entry_name(&self.program, item.relation, &item.key, language)
+        verdict::entry_name(&self.program, item.named_after, &item.key, language)
+    }
+
+    /// True if sentences put a noun before the key of an item. The id of a message stands alone.
+    pub(crate) fn needs_noun(&self, item: ItemId) -> bool {
+        let item = &self.items[item.0];
+        item.is_numbered || matches!(item.relation, Relation::Table { .. })
     }
 
     pub fn of_event(&self, event: EventId) -> &[ItemId] {

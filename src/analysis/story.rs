@@ -99,6 +99,10 @@ impl<'a> Story<'a> {
             }
             _ => self.step(id).or_else(|| self.message(id)).unwrap_or_else(general),
         };
+        let sentence = self
+            .journeys
+            .uuid_names()
+            .in_event(&sentence, &self.trace.program, self.language);
         Caption::of(&match self.batch_sentence(id) {
             Some(batch) => format!("{sentence} {batch}"),
             None => sentence,
@@ -192,8 +196,8 @@ impl<'a> Story<'a> {
             self.journeys.name(item, self.language),
             &self.journeys.items()[item.0].key,
         );
-        match (name.strip_suffix(key.as_str()), self.journeys.items()[item.0].relation) {
-            (Some(noun), Relation::Table { .. }) => format!("{noun}{}", marked(key, &[item])),
+        match name.strip_suffix(key.as_str()) {
+            Some(noun) if self.journeys.needs_noun(item) => format!("{noun}{}", marked(key, &[item])),
             _ => marked(key, &[item]),
         }
     }

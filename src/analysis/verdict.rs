@@ -31,6 +31,7 @@ use excuses::Excuses;
 use std::cell::OnceCell;
 
 mod agreement;
+pub(super) mod arrivals;
 mod assessment;
 mod breach;
 mod broken_points;
@@ -59,14 +60,18 @@ mod queries;
 mod repetition;
 mod sentence;
 mod signature;
+mod spanned;
+mod stored_names;
 mod strikes;
 pub(super) mod subject;
 
 pub(super) mod undisturbed;
 
+mod uuid_names;
 mod wording;
 mod world;
 
+pub(crate) use arrivals::uuid_names;
 pub use assessment::{Assessment, assess};
 pub(crate) use assessment::{conclude, stop_notes};
 pub(crate) use breach::Breach;
@@ -88,6 +93,7 @@ pub(crate) use strikes::OtherRuns;
 pub(crate) use subject::shown_key;
 
 pub(crate) use undisturbed::unused_promises;
+pub(crate) use uuid_names::UuidNames;
 pub use wording::nearest_site;
 
 /// Results that do not count against a design.
@@ -124,7 +130,7 @@ pub struct Subject {
     /// The key to display. Of several key columns only those in which the rows differ, as a row. Null if the finding is about the whole
     /// relation.
     pub key: Value,
-    /// The values of all key columns.
+    /// The values of all key columns. In an [`Assessment`], a row with the names of its generated uuids follows, if it has any.
     pub keys: Vec<Value>,
     /// Name of the key; `None`: that of the relation.
     pub name: Option<Name>,

@@ -2,7 +2,7 @@
 
 use super::terminal::{painted, style_of};
 use crate::analysis::describe;
-use crate::analysis::verdict::{self, Assessment, Finding, Verdict};
+use crate::analysis::verdict::{self, Assessment, Finding, UuidNames, Verdict};
 use crate::analysis::why::{Explainer, Explanation};
 use crate::base::fact::EventId;
 use crate::base::texts::{Language, instant};
@@ -31,6 +31,7 @@ pub(super) fn print(
     assessment: &Assessment,
 ) -> io::Result<()> {
     let explainer = Explainer::new(scenario, trace);
+    let names = verdict::uuid_names(&scenario.program, &scenario.promises, &trace.last);
     let in_headline = usize::from(matches!(assessment.verdict, Verdict::Broken(_)));
     for (index, cause) in causes(&explainer, scenario, assessment).iter().enumerate() {
         for finding in cause.findings.iter().skip(if index == 0 { in_headline } else { 0 }) {
@@ -42,12 +43,12 @@ pub(super) fn print(
         if !signature.is_empty() {
             writeln!(out, "  what an operator would find: {signature}")?;
         }
-        explaining(out, scenario, trace, &cause.why)?;
+        explaining(out, scenario, trace, &names, &cause.why)?;
     }
     if assessment.verdict.is_healthy() {
         let why = explainer.why_healthy();
         writeln!(out, "  why: {}", why.conclusion(&scenario.program, LANGUAGE))?;
-        explaining(out, scenario, trace, &why)?;
+        explaining(out, scenario, trace, &names, &why)?;
     }
     Ok(())
 }
@@ -70,7 +71,13 @@ fn causes<'a>(explainer: &Explainer<'_>, scenario: &Scenario, assessment: &'a As
 
 /// Prints the events of an explanation in the order of the run, and marks the decisive one if a cause is known. The middle of a long
 /// list is left out: what repeats for hours hides the rest.
-fn explaining(out: &mut impl Write, scenario: &Scenario, trace: &Trace, why: &Explanation) -> io::Result<()> {
+fn explaining(
+    out: &mut impl Write,
+    scenario: &Scenario,
+    trace: &Trace,
+    names: &UuidNames,
+    why: &Explanation,
+) -> io::Result<()> {
     let decisive = why.events.first().copied().filter(|_| !why.is_unknown);
     let mut sorted = why.events.clone();
     sorted.sort_unstable();
@@ -89,6 +96,7 @@ fn explaining(out: &mut impl Write, scenario: &Scenario, trace: &Trace, why: &Ex
             out,
             scenario,
             trace,
+            names,
             [id],
             if is_decisive { "  ← decisive" } else { "" },
         )?;
@@ -101,6 +109,7 @@ pub(super) fn events(
     out: &mut impl Write,
     scenario: &Scenario,
     trace: &Trace,
+    names: &UuidNames,
     shown: impl IntoIterator<Item = EventId>,
     mark: &str,
 ) -> io::Result<()> {
@@ -111,6 +120,7 @@ pub(super) fn events(
         };
         let at = instant(event.at, LANGUAGE);
         let said = describe::event_in(trace, event, &faults, LANGUAGE);
+        let said = names.in_event(&said, &scenario.program, LANGUAGE);
         writeln!(out, "{id:>8} {at:>14}  {said}{mark}")?;
     }
     Ok(())

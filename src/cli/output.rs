@@ -241,8 +241,9 @@ fn broken(out: &mut impl Write, id: &str, verdict: Verdict, set: &SetReport) -> 
     writeln!(out, "  {}", set.message)
 }
 
-/// Prints every event, as the page lists them.
+/// Prints every event, with whole uuids.
 pub(super) fn trace(out: &mut impl Write, scenario: &Scenario, trace: &Trace) -> io::Result<()> {
-    causes::events(out, scenario, trace, 0..trace.events.len() as u32, "")?;
+    let no_names = verdict::UuidNames::default();
+    causes::events(out, scenario, trace, &no_names, 0..trace.events.len() as u32, "")?;
     writeln!(out, "{} {}", scenario.id, end(trace))
 }

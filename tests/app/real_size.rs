@@ -206,7 +206,7 @@ fn an_item_is_named_by_the_value_that_its_promise_matches() {
         .replace("_id int", "_id text")
         .replace("o.id", "o.customer_id")
         .replace("cause.id", "cause.customer_id");
-    for (text, name) in [(SERIAL, "order 1"), (UUID, "event …0001"), (&numbered, "order c-1")] {
+    for (text, name) in [(SERIAL, "order 1"), (UUID, "event 1"), (&numbered, "order c-1")] {
         let shown = view(&opened(text));
         for sentence in [shown.verdict.sentence.clone(), shown.controls.caption.to_string()] {
             assert!(sentence.to_lowercase().contains(name), "{sentence}");
@@ -294,7 +294,7 @@ fn a_switched_broker_is_drawn_under_the_name_of_its_product() {
 #[test]
 fn a_race_shows_both_items_and_their_chips_lead_back_to_it() {
     let mut model = opened(include_str!("../fixtures/size/stock-race.crash"));
-    let both = "message …0006, message …0007";
+    let both = "order 6, order 7";
     assert_eq!(followed(&model), both);
     let mut lanes = view(&model).timeline.lanes.clone();
     lanes.retain(|lane| lane.blocks.iter().any(|block| block.is_breach));
@@ -323,4 +323,16 @@ fn the_step_for_the_next_item_is_not_drawn_as_prevented() {
         Vec::from_iter(calls.map(|block| block.class.slug())),
         ["prevented", "effect"]
     );
+}
+
+#[test]
+fn a_crash_that_changes_later_uuids_adds_no_item_to_follow() {
+    let model = opened(&crashed(
+        include_str!("../fixtures/size/saga.crash"),
+        "seat-service.commit.2",
+    ));
+    let chips = view(&model).timeline.items.clone().expect("a large run").list;
+    let names = Vec::from_iter(chips.iter().map(|chip| chip.name.clone()));
+    assert_eq!(names, Vec::from_iter((1..=12).map(|number| format!("trip {number}"))));
+    assert_eq!(followed(&model), "trip 4");
 }

@@ -3,6 +3,7 @@
 use crate::support::{self, sample};
 
 mod journeys;
+mod names;
 mod scenes;
 mod sentences;
 

@@ -78,6 +78,7 @@ impl Journeys {
                 self.items.push(Item {
                     relation,
                     key: name,
+                    named_after: relation,
                     words,
                     is_numbered: false,
                     message_ids: Vec::new(),

@@ -3,8 +3,10 @@
 use super::naming::{is_generated, shown};
 use super::{Item, Journeys};
 use crate::analysis::describe::message_key;
+use crate::analysis::verdict::arrivals::key_of;
 use crate::analysis::verdict::item_key::{has_serial_key, item_key};
 use crate::analysis::verdict::shown_key;
+use crate::base::generated_uuids::has_generated_uuid;
 use crate::base::short_names::is_uuid;
 use crate::base::sorting::Inserting;
 use crate::base::value::Value;
@@ -14,6 +16,14 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) fn assign(journeys: &mut Journeys) {
     let program = &journeys.program;
     for item in &mut journeys.items {
+        let key = key_of(program, &journeys.promises, item.relation, &item.row);
+        if let Some(name) = journeys.uuid_names.get(&key) {
+            item.named_after = name.relation;
+            item.key = shown(&name.key);
+            item.is_numbered = true;
+            continue;
+        }
+
         let promised = item_key(program, &journeys.promises, item.relation, &item.row);
         let key = promised.map_or(item.key.clone(), |key| key.to_string());
         let is_row_key = shown_key(program, item.relation, &item.row).to_string() == key;
@@ -49,9 +59,19 @@ fn tell_apart(program: &Program, items: &mut [Item]) {
             values.len() == group.len()
         };
         let columns = (0..items[group[0]].row.values().len()).filter(differs);
-        let Some(column) = columns.min_by_key(|column| is_generated(program.table_schema(relation), *column)) else {
+        let first = items[group[0]].row.clone();
+        let is_drawn = |column: usize| has_generated_uuid(&first.values()[column].to_string());
+        let schema = program.table_schema(relation);
+        let Some(column) = columns.min_by_key(|column| (is_drawn(*column), is_generated(schema, *column))) else {
             continue;
         };
+
+        if is_drawn(column) {
+            for (number, index) in (1..).zip(group) {
+                items[index].key = format!("{key} ({number})");
+            }
+            continue;
+        }
 
         for index in group {
             let field = items[index].row.fields().nth(column);

@@ -2,6 +2,7 @@
 
 use super::{Entry, Item, ItemId, Journeys};
 use crate::analysis::verdict;
+use crate::base::generated_uuids::has_generated_uuid;
 use crate::base::short_names::{is_uuid, with_short_uuids};
 use crate::base::texts::{self, Language};
 use crate::base::value::{Name, Row, Value};
@@ -55,7 +56,10 @@ pub(super) fn label(journeys: &Journeys, relation: Relation, row: &Row, items: &
         }
         _ => row_key(&journeys.program, relation, row, &[]),
     });
-    with_short_uuids(&label)
+    match journeys.uuid_names.get(&label) {
+        Some(name) => shown(&name.key),
+        None => with_short_uuids(&label),
+    }
 }
 
 /// True if the key of a row or message would be a second name of its item, and one that no reader knows.
@@ -68,7 +72,10 @@ fn takes_name_of(item: &Item, program: &Program, relation: Relation, row: &Row) 
     let is_message_id = item.message_ids.contains(&text);
     // A small story can be about the ids of its messages. In a large system they only distract.
     let is_foreign = matches!(key, Value::Int(_)) || program.has_many_processes() && !mentions(&key, item);
-    matches!(key, Value::Row(_)) || is_uuid(&text) || is_message_id && (item.is_numbered || is_foreign)
+    matches!(key, Value::Row(_))
+        || is_uuid(&text)
+        || has_generated_uuid(&text)
+        || is_message_id && (item.is_numbered || is_foreign)
 }
 
 /// Returns the value that identifies a row: its own key, else what the promise knows it by, else its first value.

@@ -12,9 +12,11 @@
 //!    `matching` that lets one effect count for two rows; a promise that holds only through an earlier version of a row (see `outdated`);
 //!    or one whose select fails. That promise's findings are dropped.
 
+use super::arrivals::name_findings;
 use super::counts::{PromiseCount, counts};
 use super::coverage::{gaps, outdated};
 use super::later::{failures_at_rest, is_final, later_failures, outlasts, separate_work_in_progress};
+use super::spanned::is_spanned;
 use super::strikes::OtherRuns;
 use super::{CheckContext, Evidence, Finding, Note, Tolerance, Verdict};
 use crate::base::meter;
@@ -66,6 +68,7 @@ pub fn assess(scenario: &Scenario, faults: &[Fault], world: &World, ended: Ended
         notes.extend(outdated(scenario, world, &runs));
     }
     notes.extend(gaps(scenario, world, &runs));
+    notes.retain(|note| !matches!(note, Note::Unmentioned(relation) if is_spanned(scenario, *relation)));
     // Two causes with one effect each look like duplicates if the promise cannot tell them apart.
     if conclusion.verdict == Verdict::Broken(FindingKind::Duplicate) && conclusion.findings.len() > 1 {
         notes.extend_from_slice(&runs.undisturbed(scenario).ambiguous);
@@ -125,6 +128,7 @@ pub(crate) fn conclude(
             .any(|note| matches!(note, Note::FailedSelect { line, .. } if *line == promise))
     };
     findings.retain(|finding| !has_failed(finding.line) && !tolerance.findings.contains(&finding.kind));
+    name_findings(scenario, world, &mut findings);
     let (findings, open) = match ended {
         Ended::Rest => (findings, failures_at_rest(scenario, world)),
         Ended::Bound => (findings.into_iter().filter(is_certain).collect(), Vec::new()),

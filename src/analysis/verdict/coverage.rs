@@ -1,5 +1,6 @@
 //! Finds the effects that no promise of a scenario covers.
 
+use super::arrivals::name_subjects;
 use super::counts::{PromiseCount, counts};
 use super::outdated::{OutdatedRow, outdated_rows};
 use super::queries::tables_of;
@@ -124,6 +125,7 @@ pub(super) fn outdated(scenario: &Scenario, world: &World, runs: &OtherRuns) -> 
     let mut rows = outdated_rows(&CheckContext::new(scenario, world));
     rows.retain(|row| !(row.may_be_meant && is_usual(row)));
     rows.dedup_by_key(|row| row.promise);
+    name_subjects(scenario, world, rows.iter_mut().map(|row| &mut row.subject).collect());
     rows.into_iter().map(|row| Note::Outdated(Box::new(row))).collect()
 }
 

@@ -1,6 +1,7 @@
 //! Names of rows and relations: `order 1001`, `shop.orders`.
 
 use super::item_key::item_key;
+use super::uuid_names::{ItemName, UuidNames};
 use super::{Subject, nouns};
 use crate::analysis::describe;
 use crate::base::short_names::with_short_uuids;
@@ -23,7 +24,7 @@ pub fn subject_label(subject: &Subject, program: &Program) -> String {
 
 /// The [`entry_name`] of a subject: `order 1001`. A relation as a whole has its full name.
 pub fn subject_name(subject: &Subject, program: &Program, language: Language) -> String {
-    named(subject, &subject.shown_key(), program, language)
+    readable(subject, &subject.shown_key(), program, language)
 }
 
 /// As [`subject_name`], but the cause of a promise has the name of its item.
@@ -31,7 +32,47 @@ pub(crate) fn item_name(subject: &Subject, scenario: &Scenario, language: Langua
     let row = subject.row.as_ref().filter(|_| subject.name.is_none());
     let key = row.and_then(|row| item_key(&scenario.program, &scenario.promises, subject.relation, row));
     let key = key.unwrap_or_else(|| subject.shown_key());
-    with_short_uuids(&named(subject, &key, &scenario.program, language))
+    with_short_uuids(&readable(subject, &key, &scenario.program, language))
+}
+
+/// As [`named`], with the name of its item in place of a generated key.
+fn readable(subject: &Subject, key: &Value, program: &Program, language: Language) -> String {
+    if let Some(item) = subject.item(program) {
+        return item.of_entry_in(subject.relation, program, language);
+    }
+    let name = named(subject, key, program, language);
+    subject.uuid_names(program).in_sentence(&name, program, language)
+}
+
+impl ItemName {
+    /// "trip 4".
+    fn spelled(&self, program: &Program, language: Language) -> String {
+        entry_name(program, self.relation, &self.key, language)
+    }
+
+    /// "contract 3" in the table of contracts, "the job of contract 3" in that of jobs.
+    pub(in crate::analysis) fn of_entry_in(&self, relation: Relation, program: &Program, language: Language) -> String {
+        let (noun, item) = (entry_noun(program, relation, language), self.spelled(program, language));
+        if noun == entry_noun(program, self.relation, language) {
+            return item;
+        }
+        texts::entry_of_item(language, &noun, &item)
+    }
+}
+
+impl UuidNames {
+    /// Puts names in place of uuids. One without quotes follows a noun, and so gets only the key.
+    pub(crate) fn in_sentence(&self, text: &str, program: &Program, language: Language) -> String {
+        self.replaced(text, &|name, is_quoted| match is_quoted {
+            true => format!("'{}'", name.spelled(program, language)),
+            false => name.key.clone(),
+        })
+    }
+
+    /// Puts names in place of the uuids in the description of an event: "receives message 'trip 4'".
+    pub(crate) fn in_event(&self, text: &str, program: &Program, language: Language) -> String {
+        self.replaced(text, &|name, _| format!("'{}'", name.spelled(program, language)))
+    }
 }
 
 fn named(subject: &Subject, key: &Value, program: &Program, language: Language) -> String {
@@ -54,9 +95,13 @@ impl Subject {
 
 /// Returns the noun for an entry of a relation, and its key: "order 1001", "Bestellung 1001".
 pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, language: Language) -> String {
+    with_short_uuids(&format!("{} {key}", entry_noun(program, relation, language)))
+}
+
+fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {
     let relation = origin(program, relation);
     let name = program.short_relation_name(relation);
-    let noun = match nouns::noun(program, relation, language) {
+    match nouns::noun(program, relation, language) {
         Some(noun) => noun.one.to_owned(),
         None if name.ends_with("outbox") => texts::entry_noun(language, "outbox").to_owned(),
         None if let Some(noun) = nouns::of_model(name, language) => noun.to_owned(),
@@ -65,8 +110,7 @@ pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, lang
             texts::entry_noun(language, nouns::kind(relation)).to_owned()
         }
         None => own_noun(name, language).unwrap_or_else(|| name.to_owned()),
-    };
-    with_short_uuids(&format!("{noun} {key}"))
+    }
 }
 
 /// A dead letter keeps the name that it had in its queue, if only one queue moves its messages there.
@@ -151,7 +195,7 @@ pub(in crate::analysis) fn quoted(value: &Value) -> String {
 }
 
 /// The singular of an English plural by its ending; other names stay as they are.
-fn singular(name: &str) -> String {
+pub(super) fn singular(name: &str) -> String {
     /// Endings and their replacements; the first that fits.
     const RULES: [(&str, &str); 16] = [
         // Singular, or the same in both numbers.

@@ -1,5 +1,6 @@
 //! Judges a run that ended at `until` by continuing it: work in progress is not a breach, and a *healthy* run must stay healthy.
 
+use super::arrivals::name_findings;
 use super::{Finding, FindingDetails, Note, Tolerance, judge};
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
@@ -56,7 +57,7 @@ pub(super) fn separate_work_in_progress(
 
 /// A key that identifies the same finding at two different times.
 fn identity(finding: &Finding) -> (usize, bool, String) {
-    let keys = finding.subject.keys.iter().map(|key| format!("{key}\0"));
+    let keys = finding.subject.key_values().iter().map(|key| format!("{key}\0"));
     (finding.promise, is_final(finding), keys.collect())
 }
 
@@ -77,7 +78,8 @@ pub(super) fn later_failures(scenario: &Scenario, world: &World, tolerance: &Tol
         FindingKind::DeadLettered => true,
         _ => outlook.is_calm || is_final(finding),
     };
-    let broken = judge(scenario, &outlook.world).into_iter().find(counts);
+    let mut broken = judge(scenario, &outlook.world).into_iter().find(counts);
+    name_findings(scenario, &outlook.world, broken.as_mut_slice());
     let broken = broken.map(|finding| Note::BrokenLater {
         by: second_effect_at(&finding, &outlook.world).unwrap_or(outlook.changed_at),
         finding: Box::new(finding),

@@ -19,7 +19,7 @@ pub enum Note {
     NotHit { fault: usize, missing: MissingSite },
     /// Another fault struck first, so that this one had nothing left to hit.
     NothingLeftToHit { fault: usize },
-    /// A called party, a written table or a used queue that no promise mentions.
+    /// A called party, a written table or a used queue that no promise mentions or spans.
     Unmentioned(Relation),
     /// An outside party got more calls than without faults, and the promises use it only as a cause.
     Repeated {

@@ -26,7 +26,8 @@ pub fn sentence(finding: &Finding, scenario: &Scenario, language: Language) -> S
         };
         describe::with_capitals(&writer.finding(finding))
     });
-    with_short_uuids(&sentence)
+    let names = finding.uuid_names(&scenario.program);
+    with_short_uuids(&names.in_sentence(&sentence, &scenario.program, language))
 }
 
 /// The verdict in one line: the kind and the sentence of the worst finding, or that all promises hold.

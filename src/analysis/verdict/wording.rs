@@ -301,7 +301,8 @@ impl Note {
 impl OutdatedRow {
     fn sentence(&self, scenario: &Scenario, language: Language) -> String {
         let line = &scenario.promises.get(self.promise).map_or(0, |promise| promise.line);
-        let key = &quoted(&self.subject.shown_key());
+        let names = self.subject.uuid_names(&scenario.program);
+        let key = &names.in_sentence(&quoted(&self.subject.shown_key()), &scenario.program, language);
         let place = &scenario.program.relation_name(self.subject.relation);
         let happened = match self.changed.is_empty() {
             true => texts::note_outdated_deleted(language, key, line, place),

@@ -69,7 +69,11 @@ impl Reason {
                 named: &named,
                 is_whole: &is_whole,
             };
-            with_short_uuids(&describe::with_capitals(&sentence(&words)))
+            let sentence = trace
+                .journeys
+                .uuid_names()
+                .in_sentence(&sentence(&words), trace.program, language);
+            with_short_uuids(&describe::with_capitals(&sentence))
         });
         is_whole.get().then(|| Reason {
             sentences,
@@ -258,8 +262,12 @@ impl ReasonWords<'_, '_> {
 
     /// "order 1003".
     pub fn entry(&self, relation: Relation, key: &Value) -> String {
-        match self.trace.journeys.caused_by(relation, key) {
-            Some(item) => self.trace.journeys.name(item, self.language),
+        let journeys = self.trace.journeys;
+        if let Some(item) = journeys.caused_by(relation, key) {
+            return journeys.name(item, self.language);
+        }
+        match journeys.uuid_names().get(&key.to_string()) {
+            Some(item) => item.of_entry_in(relation, self.trace.program, self.language),
             None => entry_name(self.trace.program, relation, key, self.language),
         }
     }

@@ -1,7 +1,7 @@
 //! A run as a diagram that is readable in a review: what happened, where it crashed, and what was prevented.
 
 use super::{DiagramWriter, participant_id};
-use crate::analysis::describe;
+use crate::analysis::{describe, verdict};
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::engine::simulation::{EVENTS_MAX, Trace, run as simulate};
@@ -95,7 +95,10 @@ impl RunDiagram {
             parties: Vec::new(),
             lines: Vec::new(),
         };
-        for line in shortened(folded(&lines, language), language) {
+        let names = verdict::uuid_names(&scenario.program, &scenario.promises, &trace.last);
+        for mut line in shortened(folded(&lines, language), language) {
+            let (RunLine::Arrow { text, .. } | RunLine::Note { text, .. }) = &mut line;
+            *text = names.in_event(text, &scenario.program, language);
             let line = match line {
                 RunLine::Arrow {
                     from,
