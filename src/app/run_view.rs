@@ -122,7 +122,10 @@ impl<'a> ViewContext<'a> {
     }
 
     pub fn explain(&self, event: &Event) -> String {
-        describe::event_in(&self.run.trace, event, &self.faults, self.language)
+        let said = describe::event_in(&self.run.trace, event, &self.faults, self.language);
+        self.journeys()
+            .uuid_names()
+            .in_event(&said, &self.run.trace.program, self.language)
     }
 
     pub fn describe_fault(&self, fault: &Fault) -> String {
