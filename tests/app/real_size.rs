@@ -331,8 +331,8 @@ fn a_crash_that_changes_later_uuids_adds_no_item_to_follow() {
         include_str!("../fixtures/size/saga.crash"),
         "seat-service.commit.2",
     ));
-    let chips = view(&model).timeline.items.clone().expect("a large run").list;
-    let names = Vec::from_iter(chips.iter().map(|chip| chip.name.clone()));
+    let chips = view(&model).timeline.items.clone().expect("a large run");
+    let names = Vec::from_iter(chips.list.iter().map(|chip| chip.name.clone()));
     assert_eq!(names, Vec::from_iter((1..=12).map(|number| format!("trip {number}"))));
     assert_eq!(followed(&model), "trip 4");
 }
