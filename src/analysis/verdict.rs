@@ -131,7 +131,7 @@ pub struct Subject {
     /// The key to display. Of several key columns only those in which the rows differ, as a row. Null if the finding is about the whole
     /// relation.
     pub key: Value,
-    /// The values of all key columns. In an [`Assessment`], a row with the names of its generated uuids follows, if it has any.
+    /// The values of all key columns.
     pub keys: Vec<Value>,
     /// Name of the key; `None`: that of the relation.
     pub name: Option<Name>,

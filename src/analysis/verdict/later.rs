@@ -57,7 +57,7 @@ pub(super) fn separate_work_in_progress(
 
 /// A key that identifies the same finding at two different times.
 fn identity(finding: &Finding) -> (usize, bool, String) {
-    let keys = finding.subject.key_values().iter().map(|key| format!("{key}\0"));
+    let keys = finding.subject.keys.iter().map(|key| format!("{key}\0"));
     (finding.promise, is_final(finding), keys.collect())
 }
 

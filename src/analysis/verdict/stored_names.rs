@@ -1,6 +1,6 @@
 //! Keeps the names of a subject's uuids in the subject, because a finding is put into words without its run.
 //!
-//! [`Subject`] is released and gains no field, so the names are a row at the end of its `keys`. Only this file knows that form.
+//! [`Subject`] is released and gains no field, so the names are a private remark on its row. Only this file knows that form.
 
 use super::uuid_names::{ItemName, UuidNames};
 use super::{Finding, FindingDetails, Subject};
@@ -20,12 +20,10 @@ impl Subject {
             fields.push(Name::from(uuid));
             values.push(encoded(program, names.get(uuid)));
         }
-        self.keys.push(Value::Row(Row::new(fields.into(), values)));
-    }
-
-    /// The `keys` without the stored names.
-    pub(in crate::analysis) fn key_values(&self) -> &[Value] {
-        &self.keys[..self.keys.len() - usize::from(self.stored_names().is_some())]
+        self.row = self
+            .row
+            .as_ref()
+            .map(|row| row.with_remark(Row::new(fields.into(), values)));
     }
 
     /// The item that names a subject with a generated key.
@@ -44,10 +42,7 @@ impl Subject {
     }
 
     fn stored_names(&self) -> Option<&Row> {
-        match self.keys.last()? {
-            Value::Row(row) if row.get(ITSELF).is_some() => Some(row),
-            _ => None,
-        }
+        self.row.as_ref()?.remark()
     }
 }
 

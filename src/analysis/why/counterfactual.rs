@@ -220,7 +220,7 @@ pub(super) fn is_same(one: &Finding, other: &Finding) -> bool {
         {
             false
         }
-        _ => one.subject.key_values() == other.subject.key_values(),
+        _ => one.subject.keys == other.subject.keys,
     };
     // An item is left over in both, whether or not a process still tries it.
     let is_left = |own: &Finding| matches!(own.kind, FindingKind::Stuck | FindingKind::Blocked);
