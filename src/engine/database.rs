@@ -357,6 +357,15 @@ impl Database {
         self.has_exceeded_steps
     }
 
+    pub(crate) fn drawn_uuids(&self) -> u64 {
+        self.uuids
+    }
+
+    /// Each uuid that it draws is one of these, of version 4 or 7, and its number in hexadecimal digits.
+    pub(crate) fn uuid_prefixes(&self) -> [String; 2] {
+        [4, 7].map(|version| format!("00000000-0000-{version}000-8000-"))
+    }
+
     /// Work of the statements so far: the rows that they have read, and more for those that compute or write much.
     pub fn visited(&self) -> u64 {
         self.visited

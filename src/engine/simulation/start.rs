@@ -49,6 +49,8 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         watch: None,
         failing_polls: RedBlackTreeMap::new(),
         watch_from: crate::base::limits::REPEATED_EVENTS,
+        json_check_at: crate::base::limits::GROWING_JSON_EVENTS,
+        line_counts: Default::default(),
     };
     schedule_timed_faults(&mut world, faults);
     for (index, service) in program.services.iter().enumerate() {

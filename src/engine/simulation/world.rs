@@ -5,6 +5,7 @@
 mod armed_fault;
 mod connection;
 mod instance;
+mod line_counts;
 mod publish;
 mod request;
 mod task;
@@ -13,12 +14,13 @@ mod watch;
 pub(super) use armed_fault::{ArmedFault, ArmedSite, hash_party_into};
 pub(super) use connection::{Connection, ConnectionRole, Connections};
 pub use instance::{Instance, Shutdown};
+pub(super) use line_counts::LineCounts;
 pub(super) use publish::{AsyncPublish, Executed, PublishResult, PublishStage, Sending};
 pub(super) use request::{BatchEntry, BatchRequest, Payload, SentRequest};
 pub use task::TaskId;
 pub(super) use task::{HandedDelivery, RunningTask, TaskState};
+pub(super) use watch::{DrawCounts, IdMask, StepRole, Tally, Watch};
 pub(crate) use watch::{RepeatedWork, Repetition};
-pub(super) use watch::{StepRole, Tally, Watch};
 
 use super::agenda::{Agenda, AgendaEntry};
 use super::outside::OutsideState;
@@ -76,6 +78,9 @@ pub struct World {
     /// Only in long runs: from `watch_from` events on.
     pub(super) watch: Option<Watch>,
     pub(super) watch_from: EventId,
+    /// Number of events at the next look for JSON that grows.
+    pub(super) json_check_at: EventId,
+    pub(super) line_counts: LineCounts,
     /// The pollers whose last pass failed before it had found a row. No event records that.
     pub(super) failing_polls: RedBlackTreeMap<(InstanceId, u16), (u32, Rc<Failure>)>,
 }

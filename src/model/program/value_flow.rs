@@ -2,7 +2,10 @@
 //!
 //! The analysis ignores the order of statements, and joins all fields that have the same name.
 
+mod mask_rules;
 mod reader;
+
+pub(crate) use mask_rules::MaskRules;
 
 use super::{Program, Relation};
 use crate::base::sorting::Inserting;
@@ -82,6 +85,10 @@ struct Decision {
 pub(crate) struct ValueFlow {
     assignments: Vec<Assignment>,
     decisions: Vec<Decision>,
+    /// The holders whose values a function looks into, as `md5` and `like` do.
+    inspected: Vec<Holder>,
+    /// The texts that are written out.
+    literals: Vec<Name>,
 }
 
 /// Counters, times and generated values that change in each round of a run, and cannot end it.

@@ -2,12 +2,14 @@
 
 use super::cast::type_name;
 use super::{error, evaluate, length};
+use crate::base::meter;
 use crate::base::value::Value;
 use crate::model::expression::{Expr, Failure, Scope};
 
 pub(super) fn values_of(arguments: &[Expr], scope: &dyn Scope) -> Result<Vec<Value>, Failure> {
     let value = |argument| {
         let value = evaluate(argument, scope)?;
+        meter::spend_on_json(value.json_bytes());
         scope.spend(length(&value)).map(|()| value)
     };
     arguments.iter().map(value).collect()

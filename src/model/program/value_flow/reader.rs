@@ -147,7 +147,11 @@ impl<'p> Reader<'p> {
             Request::Publish { fields, .. } => {
                 let drops_repeats = self.program.queues.iter().any(|queue| queue.rules.dedupe.is_some());
                 for (name, value) in fields {
+                    let inspected = self.flow.inspected.len();
                     self.assign(Holder::Field(name.clone()), value);
+                    if self.flow.inspected.len() > inspected && !self.program.may_read_message_field(name) {
+                        self.flow.inspected.truncate(inspected);
+                    }
                     if drops_repeats || &**name == "key" {
                         self.decide(vec![Holder::Field(name.clone())], None, false);
                     }
@@ -396,6 +400,7 @@ impl<'p> Reader<'p> {
         if let Some(select) = expr.sub_select() {
             inner.extend(self.select(select));
         }
+        self.flow.note_use(expr, &inner);
         let source = match expr {
             Expr::Column { depth, column } => {
                 let scope = self.scopes.iter().rev().nth(usize::from(*depth));
