@@ -23,6 +23,7 @@ mod doubt;
 mod event_limit;
 mod kinds;
 mod sample;
+mod short_sweep;
 mod small_copy;
 mod spellings;
 mod timing;
@@ -40,6 +41,9 @@ pub(crate) use event_limit::SweepObstacle;
 pub(crate) use event_limit::events_in_sweep;
 pub(crate) use kinds::FaultKinds;
 pub use kinds::UnknownFaultKind;
+pub(crate) use short_sweep::ShortSweep;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use short_sweep::is_slow_to_sweep;
 pub(crate) use small_copy::SmallCopy;
 pub(crate) use spellings::{misleading_spellings, spelling_notes};
 pub(crate) use timing::{Horizon, Timer, Timing, TimingPlan, timers};

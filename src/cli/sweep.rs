@@ -4,7 +4,7 @@ mod shared_search;
 mod strip;
 
 use super::check::{Crashes, print_swept};
-use super::crash_points::{SharedSweep, why_unknown};
+use super::crash_points::{SharedSweep, short_sweep, why_unknown};
 use super::doubts::{self, DoubtReport, quick_result, unfinished};
 use super::options::EventsOption;
 use super::output::{WithAssumptions, WithDoubts};
@@ -123,6 +123,7 @@ impl SweepCommand {
             points,
             events_max,
             work_max: u64::MAX,
+            short: short_sweep(scenario, &without),
         };
         let crashes = Crashes::tried(&sweep, scenario, workers);
         let result = crashes.check(text, u64::MAX).result();

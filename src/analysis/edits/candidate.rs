@@ -317,7 +317,7 @@ impl Swept {
 
     /// The kinds of failure that edits are chosen for. Endless repetition without a finding counts as duplicate and blocked.
     pub fn kinds_to_cure(&self) -> Vec<FindingKind> {
-        let repeats = |note: &Note| matches!(note, Note::Repeats(_));
+        let repeats = |note: &Note| matches!(note, Note::Repeats(repetition) if repetition.is_same_work());
         match self.kinds() {
             kinds if kinds.is_empty() && self.candidate.run.assessment.notes.iter().any(repeats) => {
                 vec![FindingKind::Duplicate, FindingKind::Blocked]

@@ -6,6 +6,7 @@
 use super::comparison::{Comparison, Difference};
 use super::doubt::Doubt;
 use super::sample::Sample;
+use super::short_sweep::ShortSweep;
 use super::{Search, SearchAnswer, SearchQuery, TriedSet, events_with_fault};
 use crate::analysis::verdict::{Breach, Finding, OtherRuns, Tolerance, Verdict, conclude};
 use crate::base::limits::HISTORY_EVENTS;
@@ -138,6 +139,8 @@ pub struct CrashSweep {
     search: Option<Search>,
     /// See [`crate::engine::simulation::Trace::can_be_swept`].
     pub(super) is_endless: bool,
+    /// Set if only a few points are tried. The others end as unknown.
+    pub(super) short: Option<ShortSweep>,
 }
 
 /// The results of all runs of a sweep.
@@ -246,6 +249,12 @@ impl CrashSweep {
         let points = Vec::from_iter(points);
         let sample = options.samples.then(|| Sample::of(&trace.crash_points)).flatten();
         let (places, estimated) = sample.map(|own| (own.places, own.left_out)).unzip();
+        let short = options
+            .among
+            .is_none()
+            .then(|| ShortSweep::of(&trace, without))
+            .flatten();
+        let places = short.as_ref().map(|short| short.places.clone()).or(places);
         let query = SearchQuery {
             standing: standing.clone(),
             faults_max: options.faults_max,
@@ -254,7 +263,7 @@ impl CrashSweep {
         };
         let (ended, cost, is_endless) = (trace.ended, trace.cost(), !trace.can_be_swept());
         let lines = trace.crash_points.iter().map(|crash_point| crash_point.line).collect();
-        let compares = options.compares && !is_endless && events <= HISTORY_EVENTS;
+        let compares = options.compares && !is_endless && short.is_none() && events <= HISTORY_EVENTS;
         let comparison = compares.then(|| Rc::new(Comparison::new(scenario, trace, events_max)));
         let search = || Search::new(Rc::clone(scenario), query).with_options(options, comparison.clone());
         CrashSweep {
@@ -272,6 +281,7 @@ impl CrashSweep {
             search: (options.faults_max > 0).then(search),
             comparison,
             is_endless,
+            short,
         }
     }
 
@@ -363,7 +373,8 @@ impl CrashSweep {
 
     /// Returns the number of crash points that hold, and of those that were tried: "4 of 5 crash points hold".
     pub fn holding(&self) -> (usize, usize) {
-        let tried = self.points.iter().filter_map(|swept| swept.verdict);
+        let is_tried = |swept: &&SweptPoint| self.short.as_ref().is_none_or(|short| short.tries(&swept.point));
+        let tried = self.points.iter().filter(is_tried).filter_map(|swept| swept.verdict);
         tried.fold((0, 0), |(holding, all), verdict| {
             (holding + usize::from(verdict.is_healthy()), all + 1)
         })

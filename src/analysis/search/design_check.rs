@@ -390,7 +390,8 @@ impl DesignCheck {
         let Some((_, plan)) = &self.subject.timings else { return };
         let is_decided = |verdict: Verdict| verdict < Verdict::Unknown;
         let is_broken = |failure: &DesignFailure| failure.verdict.kind().is_some();
-        if self.ends_at_breach && (is_decided(self.verdict()) || self.failures.iter().any(is_broken)) {
+        let is_failing = is_decided(self.verdict()) || self.sweep.short.is_some();
+        if self.ends_at_breach && (is_failing || self.failures.iter().any(is_broken)) {
             self.variants
                 .retain(|variant| !matches!(variant, Variant::Timings | Variant::Timing(..)));
         } else if self.work >= plan.work_max + self.sweep_work {

@@ -1,6 +1,7 @@
 //! The one result of a design. Card, switches, comparison, offers, lessons, comment, picture, import, commands and library only word it.
 
 use super::{Assumption, CheckState, ClientRule, CrashOutcomes, DesignCheck};
+use crate::analysis::search::ShortSweep;
 use crate::analysis::search::doubt::Doubt;
 use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
@@ -23,6 +24,7 @@ pub(crate) struct DesignResult {
     pub unfinished: Option<Unfinished>,
     /// A small copy has stood in for the search for doubts, or has added one.
     pub rests_on_copy: bool,
+    pub short_sweep: Option<ShortSweep>,
 }
 
 /// The part of a check that a limit has ended.
@@ -48,7 +50,7 @@ impl DesignCheck {
             .points
             .iter()
             .filter(|swept| matches!(swept.verdict, Some(Verdict::Broken(_))));
-        let unfinished = match self.is_swept {
+        let unfinished = match self.is_swept && self.sweep.short.is_none() {
             true => (verdict.is_healthy() && is_cut).then_some(Unfinished::Doubts),
             false => Some(Unfinished::CrashPoints),
         };
@@ -67,6 +69,7 @@ impl DesignCheck {
             owes_nothing: self.owes_nothing(),
             unfinished,
             rests_on_copy,
+            short_sweep: self.sweep.short.clone().filter(|_| self.is_swept),
         }
     }
 }
@@ -109,7 +112,13 @@ impl DesignResult {
             Some(Unfinished::CrashPoints) | None => None,
         };
         let copy = self.rests_on_copy.then(|| texts::design_doubts_of_copy(language));
-        unfinished.into_iter().chain(copy).map(str::to_owned).collect()
+        let short = self.short_sweep.iter().map(|short| short.sentence(language));
+        unfinished
+            .into_iter()
+            .chain(copy)
+            .map(str::to_owned)
+            .chain(short)
+            .collect()
     }
 
     fn sentences<'a>(&self, assumptions: impl Iterator<Item = &'a Assumption>, language: Language) -> Vec<String> {
