@@ -5,3 +5,7 @@ problem-too-many-parts = The expressions and selects of this text have more than
 problem-too-many-columns = This select or join has more than { $limit } columns.
 # Arguments: $limit, $line
 note-statement-stopped = The run was stopped: the statement in line { $line } needs more than { $limit } steps. End its recursion, or let it read fewer rows.
+# Arguments: $service, $line
+busiest-line = The run did not end within its limit. Line { $line }, in { $service }, ran most often.
+# Arguments: $tried, $all
+short-sweep = The run without a crash keeps repeating its work, so a crash was tried at only { $tried } of { $all } crash points. Fix that first, or set an earlier `until`.

@@ -55,6 +55,8 @@ limits! {
     CHECK_EVENTS: u32 = 100_000;
     /// Events without anything new after which a run without `until` counts as endless. Its first as many events are not examined.
     REPEATED_EVENTS: u32 = 500;
+    /// The same for a run that keeps adding to a large JSON value, which decides nothing.
+    GROWING_JSON_EVENTS: u32 = 32;
     /// Events for which a run that holds at its `until` is continued; as many as it has had, if that is more. Past it: later events are not seen.
     OUTLOOK_EVENTS: u32 = 400;
     /// Days without a change after which that continuation ends. Past it: later events are not seen.
@@ -80,6 +82,10 @@ limits! {
     SEARCH_STATES: usize = 250_000;
     /// Events of an endless run that is swept: it is repeated for each crash point.
     ENDLESS_SWEEP_EVENTS: u32 = 2_000;
+    /// Events of all crashes of a design that fails without any crash, and repeats its work up to `until` or an expiry. Past it: a short sweep.
+    WHOLE_ENDLESS_SWEEP_EVENTS: usize = 100_000;
+    /// Events of all crashes of that short sweep.
+    SHORT_SWEEP_EVENTS: usize = 20_000;
     /// Events of a run in the check for assumptions that follows `run` and `repair`. Past it: further ones are not named.
     QUICK_CHECK_EVENTS: u32 = 20_000;
     /// Work of that check. Past it: the result says that this search was not completed.

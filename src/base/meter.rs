@@ -5,6 +5,9 @@
 
 use std::cell::Cell;
 
+/// Bytes of JSON that are parsed and written in about the time of one unit.
+const JSON_BYTES_PER_WORK: usize = 8;
+
 thread_local! {
     static SPENT: Cell<u64> = const { Cell::new(0) };
 }
@@ -12,6 +15,11 @@ thread_local! {
 /// A unit is about one instruction, one entry of the agenda, or one row that SQL reads.
 pub(crate) fn spend(work: u64) {
     SPENT.set(SPENT.get().wrapping_add(work));
+}
+
+/// Charges a function for the JSON that it parses. The limits of a single run do not count this, so it ends no run.
+pub(crate) fn spend_on_json(bytes: usize) {
+    spend((bytes / JSON_BYTES_PER_WORK) as u64);
 }
 
 /// Counts all work of this thread from its start, so it must not be kept from one slice to the next.

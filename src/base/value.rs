@@ -46,6 +46,14 @@ impl Value {
         Value::Text(Rc::from(text.as_ref()))
     }
 
+    /// Length of a text that has the form of a JSON object or array; 0 for any other value.
+    pub(crate) fn json_bytes(&self) -> usize {
+        match self {
+            Value::Text(text) if text.starts_with(['{', '[']) => text.len(),
+            _ => 0,
+        }
+    }
+
     /// Size of a value: 1 for itself, for each field and item, and for every 64 bytes of text. `None` above the limits on nesting and
     /// size, so that a program that grows a value without end fails.
     pub fn weight(&self) -> Option<u64> {

@@ -1,15 +1,16 @@
 //! Tries the crash points of a design on all threads.
 
 use super::faults;
-use super::workers::{Part, SLICE, Workers, spans_of_sweep};
+use super::workers::{Part, SLICE, Workers, spans, spans_of_sweep};
 use crate::analysis::search::{
-    CheckLimits, CheckOptions, DesignCheck, SweepObstacle, SweptPoint, events_in_sweep, kept_in_sweeps,
+    CheckLimits, CheckOptions, DesignCheck, ShortSweep, SweepObstacle, SweptPoint, events_in_sweep, is_slow_to_sweep,
+    kept_in_sweeps,
 };
 use crate::analysis::verdict::{self, Breach, Verdict};
 use crate::base::limits::QUICK_CHECK_EVENTS;
 use crate::base::texts::Language;
-use crate::engine::simulation::end_of;
 use crate::engine::simulation::trace::{CrashPoint, Ended};
+use crate::engine::simulation::{Trace, end_of};
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use std::rc::Rc;
 
@@ -21,6 +22,8 @@ pub(super) struct SharedSweep<'a> {
     pub events_max: u32,
     /// In the units of [`DesignCheck::advance`].
     pub work_max: u64,
+    /// From [`short_sweep`].
+    pub short: Option<ShortSweep>,
 }
 
 /// The result of a crash, in a form that can cross threads.
@@ -54,7 +57,11 @@ impl SharedSweep<'_> {
             let points = check.partial_sweep().points.iter();
             points.enumerate().filter_map(known).collect::<Vec<_>>()
         };
-        let parts = workers.in_parts(self.text, spans_of_sweep(self.points), self.work_max, job);
+        let spans = match self.short {
+            Some(_) => spans(self.points, 1),
+            None => spans_of_sweep(self.points),
+        };
+        let parts = workers.in_parts(self.text, spans, self.work_max, job);
         let unknown = TriedPoint {
             verdict: Verdict::Unknown,
             differs: false,
@@ -68,6 +75,15 @@ impl SharedSweep<'_> {
         }
         tried
     }
+}
+
+/// The crash points that the check of a design will try, unless that is all of them. `without` is its run without a crash.
+pub(super) fn short_sweep(scenario: &Scenario, without: &Trace) -> Option<ShortSweep> {
+    if !is_slow_to_sweep(without) {
+        return None;
+    }
+    let assessment = verdict::assess(scenario, without.faults(), &without.last, without.ended);
+    ShortSweep::of(without, assessment.verdict)
 }
 
 pub(super) fn crash_at(point: &Point) -> Fault {

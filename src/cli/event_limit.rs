@@ -19,6 +19,11 @@ pub(super) fn default_limit(text: &str, scenario: &Scenario, faults: &[Fault], u
         return usual;
     }
 
+    // Its rounds only look alike: each may be about another item.
+    if world.has_masked_ids() && world.awaits_change(&scenario.program) {
+        return usual;
+    }
+
     let is_broken = assess(scenario, faults, &world, ended).verdict.kind().is_some();
     let may_end =
         world.awaits_change(&scenario.program) || world.now() / TIME_MARGIN < timers_of(text).longest().unwrap_or(0);

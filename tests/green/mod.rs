@@ -5,6 +5,7 @@ mod clients;
 mod doubts;
 mod endless;
 mod mutations;
+mod new_ids;
 mod properties;
 mod races;
 mod runs;

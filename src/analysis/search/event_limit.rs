@@ -24,6 +24,8 @@ enum Endlessness {
     Repeats(Note),
     AtLimit {
         events_max: u32,
+        /// Names the line that has run most often.
+        busiest: Option<Note>,
     },
 }
 
@@ -51,12 +53,13 @@ pub(crate) fn events_in_sweep(scenario: &Scenario, faults: &[Fault], events_max:
     let is_endless = world.is_endless() || world.is_stalled() && !world.has_outage();
     if is_endless
         && events_max > ENDLESS_SWEEP_EVENTS
-        && let Some(note) = stop_notes(&world).into_iter().next()
+        && let Some(note) = stop_notes(&scenario.program, &world).into_iter().next()
     {
         return Err(obstacle(Endlessness::Repeats(note)));
     }
     if ended == Ended::Bound && events_max > ENDLESS_SWEEP_EVENTS {
-        return Err(obstacle(Endlessness::AtLimit { events_max }));
+        let busiest = world.busiest_line(&scenario.program).map(Box::new).map(Note::Repeats);
+        return Err(obstacle(Endlessness::AtLimit { events_max, busiest }));
     }
     match events_max {
         RUN_EVENTS => Ok(events_with_fault(world.event_count()).min(RUN_EVENTS)),
@@ -80,10 +83,17 @@ impl SweepObstacle {
             Endlessness::Repeats(ref note) => {
                 format!("{} No fault was tried.", note.sentence(scenario, &[], Language::En))
             }
-            Endlessness::AtLimit { events_max } => format!(
+            Endlessness::AtLimit {
+                events_max,
+                ref busiest,
+            } => format!(
                 "the run without crashes was stopped at the limit of {events_max} events, and a sweep repeats it for each crash \
-                 point: add `until` to the scenario, or use `{}` or less",
-                option(ENDLESS_SWEEP_EVENTS)
+                 point: add `until` to the scenario, or use `{}` or less{}",
+                option(ENDLESS_SWEEP_EVENTS),
+                busiest.as_ref().map_or_else(String::new, |note| format!(
+                    ". {}",
+                    note.sentence(scenario, &[], Language::En)
+                ))
             ),
         }
     }

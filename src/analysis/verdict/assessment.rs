@@ -20,7 +20,7 @@ use super::{CheckContext, Evidence, Finding, Note, Tolerance, Verdict};
 use crate::base::meter;
 use crate::engine::simulation::World;
 use crate::engine::simulation::trace::Ended;
-use crate::model::program::{Fault, FindingKind, MissingSite, Scenario};
+use crate::model::program::{Fault, FindingKind, MissingSite, Program, Scenario};
 
 /// Events that are judged in about the time of one unit of work.
 const EVENTS_PER_WORK: u32 = 2;
@@ -45,7 +45,7 @@ pub fn assess(scenario: &Scenario, faults: &[Fault], world: &World, ended: Ended
         notes.push(Note::NoPromise);
     }
     if ended == Ended::Bound {
-        notes.extend(stop_notes(world));
+        notes.extend(stop_notes(&scenario.program, world));
     }
     notes.extend(conclusion.open);
     for (fault, _) in world.strikes().enumerate().filter(|(_, struck)| !struck) {
@@ -80,7 +80,7 @@ pub fn assess(scenario: &Scenario, faults: &[Fault], world: &World, ended: Ended
 }
 
 /// Says why a run was stopped. The most informative note comes first.
-pub(crate) fn stop_notes(world: &World) -> Vec<Note> {
+pub(crate) fn stop_notes(program: &Program, world: &World) -> Vec<Note> {
     if let Some(line) = world.stopped_statement() {
         return vec![Note::StatementStopped { line }];
     }
@@ -88,8 +88,12 @@ pub(crate) fn stop_notes(world: &World) -> Vec<Note> {
         .repetition()
         .filter(|repetition| repetition.is_harmful() || world.is_endless());
     let is_limit = repetition.is_none() || !world.is_endless();
-    let repeats = repetition.map(Box::new).map(Note::Repeats);
-    repeats.into_iter().chain(is_limit.then_some(Note::Stopped)).collect()
+    let repeats = repetition.into_iter().chain(world.busiest_line(program));
+    repeats
+        .map(Box::new)
+        .map(Note::Repeats)
+        .chain(is_limit.then_some(Note::Stopped))
+        .collect()
 }
 
 /// Verdict and findings of a run, without notes.

@@ -32,6 +32,7 @@ pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: L
         RepeatedWork::Sent(to, row) => texts::repeats_send(language, &how, &item(*to, row), &service),
         RepeatedWork::Failed(..) => texts::repeats_failure(language, &how, &service),
         RepeatedWork::Step(line, _) => texts::repeats_step(language, &how, line, &service),
+        RepeatedWork::Busiest(line) => return texts::busiest_line(language, &service, line),
     }];
     let failure = repetition.failure.as_ref();
     let is_ack = |line| {

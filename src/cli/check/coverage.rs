@@ -4,6 +4,7 @@ use super::baseline::BaselineUse;
 use super::documents::{Found, LeftOut};
 use super::inventory::Inventory;
 use super::problem::ExaminedScenario;
+use crate::cli::doubts::CRASH_POINTS;
 
 /// "Checked 2 scenarios and 1 diagram. Drafts: 1. Not read: 1. Left out: 1 skipped diagram. In the baseline: 2 findings."
 pub fn sentence(inventory: &Inventory, examined: &[ExaminedScenario], baseline: &BaselineUse) -> String {
@@ -28,7 +29,7 @@ pub fn sentence(inventory: &Inventory, examined: &[ExaminedScenario], baseline: 
     if unread > 0 {
         sentence += &format!(" Not read: {unread}.");
     }
-    sentence += &format!(" Left out: {}.", left_out(inventory));
+    sentence += &format!(" Left out: {}.", left_out(inventory, examined));
     if baseline.known > 0 {
         sentence += &format!(
             " In the baseline: {}.",
@@ -50,7 +51,10 @@ pub fn sentence(inventory: &Inventory, examined: &[ExaminedScenario], baseline: 
     sentence
 }
 
-fn left_out(inventory: &Inventory) -> String {
+fn left_out(inventory: &Inventory, examined: &[ExaminedScenario]) -> String {
+    let unswept = examined
+        .iter()
+        .filter(|scenario| scenario.unfinished.contains(&CRASH_POINTS));
     let count = |reason: LeftOut| {
         let has_reason = |found: &&Found| matches!(found, Found::LeftOut(own) if *own == reason);
         inventory.found.iter().filter(has_reason).count()
@@ -82,7 +86,14 @@ fn left_out(inventory: &Inventory) -> String {
         ),
     ];
     let counts = counts.into_iter().filter(|(count, _)| *count > 0);
-    let parts: Vec<String> = counts.map(|(count, names)| counted(count, names)).collect();
+    let mut parts: Vec<String> = counts.map(|(count, names)| counted(count, names)).collect();
+    if let count @ 1.. = unswept.count() {
+        let scenarios = counted(
+            count,
+            ["scenario whose run does not end", "scenarios whose runs do not end"],
+        );
+        parts.push(format!("crash points of {scenarios}"));
+    }
     match parts.is_empty() {
         true => "nothing".to_owned(),
         false => parts.join(", "),

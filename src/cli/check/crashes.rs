@@ -1,6 +1,6 @@
 //! Tries a crash at each crash point of a scenario, and groups the findings by the step after which they appear.
 
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck};
+use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, ShortSweep};
 use crate::analysis::verdict::{self, Finding, Verdict};
 use crate::base::value::Name;
 use crate::cli::crash_points::{SharedSweep, TriedPoint, why_unknown, with_crash};
@@ -22,6 +22,7 @@ pub struct Crashes<'a> {
     events_max: u32,
     /// For each crash point.
     found: Vec<TriedPoint>,
+    short: Option<ShortSweep>,
 }
 
 /// The same breach at the same side of a step, in all executions of this step.
@@ -42,6 +43,7 @@ impl<'a> Crashes<'a> {
             points: sweep.points,
             events_max: sweep.events_max,
             found: sweep.tried(workers),
+            short: sweep.short.clone(),
         }
     }
 
@@ -57,19 +59,26 @@ impl<'a> Crashes<'a> {
         check.with_parts(&results).finish()
     }
 
+    /// The crash points with their verdicts, without those that a short sweep leaves out.
+    fn results(&self) -> impl Iterator<Item = (&'a CrashPoint, Verdict)> {
+        let all = self.points.iter().zip(self.found.iter().map(|found| found.verdict));
+        all.filter(|(place, _)| self.short.as_ref().is_none_or(|short| short.tries(&place.point)))
+    }
+
+    pub fn tried_points(&self) -> impl Iterator<Item = &'a Point> {
+        self.results().map(|(place, _)| &place.point)
+    }
+
     /// Number of crash points whose result is unknown.
     pub fn unknown(&self) -> usize {
-        self.found
-            .iter()
-            .filter(|found| found.verdict == Verdict::Unknown)
+        self.results()
+            .filter(|(_, verdict)| *verdict == Verdict::Unknown)
             .count()
     }
 
     /// Returns the first crash point whose result is unknown, with the reason.
     pub fn first_unknown(&self) -> Option<(&'a CrashPoint, String)> {
-        let first = self
-            .points
-            .get(self.found.iter().position(|found| found.verdict == Verdict::Unknown)?)?;
+        let (first, _) = self.results().find(|(_, verdict)| *verdict == Verdict::Unknown)?;
         Some((first, why_unknown(self.scenario, &first.point, self.events_max)))
     }
 

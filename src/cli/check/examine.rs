@@ -8,18 +8,19 @@ use super::problem::{CheckProblem, DOUBT, ExaminedScenario};
 use crate::analysis::describe;
 use crate::analysis::load::{self, TextError};
 use crate::analysis::search::{
-    Assumption, DesignResult, Doubt, database_assumptions, events_with_fault, kept_in_sweeps, misleading_spellings,
+    Assumption, DesignResult, Doubt, ShortSweep, database_assumptions, events_with_fault, is_slow_to_sweep,
+    kept_in_sweeps, misleading_spellings,
 };
 use crate::analysis::verdict::{self, Assessment, Finding, Note, Verdict};
 use crate::analysis::why::{Explainer, Explanation};
 use crate::base::limits::{CHECK_EVENTS, CHECK_WORK, QUICK_CHECK_WORK};
 use crate::base::texts::{self, Language};
 use crate::base::value::Millis;
-use crate::cli::crash_points::{SharedSweep, crash_at, endless};
+use crate::cli::crash_points::{SharedSweep, crash_at, endless, short_sweep};
 use crate::cli::doubts::{self, DoubtReport};
 use crate::cli::event_limit::default_limit;
 use crate::cli::snippet;
-use crate::cli::terminal::output_has_colours;
+use crate::cli::terminal::{output_has_colours, print_note};
 use crate::cli::workers::Workers;
 use crate::engine::simulation::{Trace, run};
 use crate::export::json::AssumedSettingReport;
@@ -106,7 +107,7 @@ pub fn swept(
     let mut examination = Examination::new(document);
     examination.broken(scenario, without.faults(), without, None);
     if let Some(crashes) = crashes {
-        examination.tried = without.crash_points.iter().map(|own| crash_line(&own.point)).collect();
+        examination.tried = crashes.tried_points().map(crash_line).collect();
         examination.crash_points(scenario, crashes);
         examination.unknown_points(crashes, Verdict::Healthy);
     }
@@ -154,6 +155,8 @@ struct Examination<'a> {
     /// Only of a design without other problems, or without any promise.
     result: Option<DesignResult>,
     unfinished: Vec<&'static str>,
+    /// Set if only a few crashes are tried.
+    short_sweep: Option<ShortSweep>,
 }
 
 impl<'a> Examination<'a> {
@@ -165,12 +168,14 @@ impl<'a> Examination<'a> {
             seen: BTreeSet::new(),
             result: None,
             unfinished: Vec::new(),
+            short_sweep: None,
         }
     }
 
     /// Reports the doubts. Returns the remarks on timing and rules, on what was not tried, and on the spellings of a design that fails.
     fn conclude(&mut self, scenario: &Scenario) -> Vec<LineRemark> {
         let (result, mut remarks) = (self.result.take(), Vec::new());
+        remarks.extend(self.short_sweep.iter().map(|short| (1, short.sentence(LANGUAGE))));
         if let Some(result) = &result {
             let timing = |own: &&Assumption| matches!(own, Assumption::Phases { .. } | Assumption::Unshifted(_));
             remarks.extend(
@@ -246,22 +251,25 @@ impl<'a> Examination<'a> {
         self.unfinished
             .extend((!without.can_be_swept()).then_some(doubts::CRASH_POINTS));
         if without.can_be_swept() {
+            self.short_sweep = short_sweep(scenario, &without);
+            if self.short_sweep.is_some() {
+                self.unfinished.push(doubts::CRASH_POINTS);
+            } else if is_slow_to_sweep(&without) {
+                self.announce_failure(without.crash_points.len(), workers);
+            }
             let sweep = SharedSweep {
                 text: &self.document.text,
                 points: &without.crash_points,
                 events_max: events_with_fault(without.last.event_count()),
                 work_max: CHECK_WORK,
+                short: self.short_sweep.clone(),
             };
             let crashes = Crashes::tried(&sweep, scenario, workers);
-            self.tried = without
-                .crash_points
-                .iter()
-                .map(|tried| crash_line(&tried.point))
-                .collect();
+            self.tried = crashes.tried_points().map(crash_line).collect();
             self.crash_points(scenario, &crashes);
             swept = crashes.expected();
             self.unknown_points(&crashes, assessment.verdict);
-            let may_pass = self.problems.is_empty() && swept.is_empty();
+            let may_pass = self.problems.is_empty() && swept.is_empty() && self.short_sweep.is_none();
             self.result = may_pass.then(|| crashes.check(&self.document.text, QUICK_CHECK_WORK).result());
         } else if assessment.verdict != Verdict::Unknown
             && (self.problems.is_empty() || repeated_work(scenario, &without).is_empty())
@@ -274,6 +282,17 @@ impl<'a> Examination<'a> {
         self.broken(scenario, &own, written, line);
         self.verdict(scenario, &own, &assessment, &swept);
         written.ended_at
+    }
+
+    /// Says on standard error what is known before a long sweep. The report needs all files, and the baseline.
+    fn announce_failure(&self, points: usize, workers: &Workers) {
+        let Some(worst) = self.problems.first() else { return };
+        let file = &self.document.file.name;
+        let note = format!(
+            "{file}:{}: {} Now trying its {points} crash points.",
+            worst.line, worst.message
+        );
+        workers.bar.suspend(|| print_note(&note));
     }
 
     /// Reports what cannot be modelled, which is why such a scenario may promise nothing.
@@ -458,7 +477,7 @@ fn repeated_work(scenario: &Scenario, trace: &Trace) -> String {
     if !trace.last.is_endless() && !trace.last.is_stalled() {
         return String::new();
     }
-    let notes = verdict::stop_notes(&trace.last);
+    let notes = verdict::stop_notes(&scenario.program, &trace.last);
     notes.first().map_or_else(String::new, |note| {
         format!(" {}", note.sentence(scenario, trace.faults(), LANGUAGE))
     })

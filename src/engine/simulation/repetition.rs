@@ -3,21 +3,22 @@
 //! A run is endless if it has done nothing new for a long time, or a timer adds items for ever, and nothing is left that could end this. In doubt it must go
 //! on: the limit of events ends it then, without the claim "for ever".
 
+mod actions;
+
 use super::agenda::AgendaEntry;
+use super::id_mask::NewIds;
 use super::kernel::Kernel;
-use super::trace::{Event, EventKind, InstanceId, StepOutcome};
-use super::world::{ArmedSite, Payload, RepeatedWork, Repetition, SentRequest, StepRole, Tally, TaskId, Watch, World};
+use super::trace::InstanceId;
+use super::world::{ArmedSite, IdMask, RepeatedWork, Repetition, StepRole, Tally, Watch, World};
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::fingerprint::{Fingerprint, Reference};
 use crate::base::limits::REPEATED_EVENTS;
-use crate::base::value::Value;
-use crate::model::expression::Failure;
-use crate::model::program::value_flow::{Holder, ValueFlow};
-use crate::model::program::{Destination, Instruction, Program, Relation, Request, TriggerKind};
+use crate::model::program::value_flow::ValueFlow;
+use crate::model::program::{Instruction, Program, Relation, Request, Service, TriggerKind};
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
 use std::hash::Hash;
-use std::rc::Rc;
+use std::ops::Range;
 
 /// Rounds from which work counts as repeated.
 const ROUNDS_MIN: u32 = 3;
@@ -28,8 +29,14 @@ const ACTIONS_MIN: usize = 512;
 /// Events after which a run with a source of ever new items is stopped. They are enough to show what becomes of the items.
 const SOURCE_EVENTS: u32 = 3_000;
 
+/// Events for which the ids of such a source are not hidden, so that it is recognised as a source.
+const UNMASKED_SOURCE_EVENTS: u32 = 10_000;
+
 /// Deliveries of one message up to which a run is swept.
 const SWEPT_DELIVERIES_MAX: u32 = 1_000;
+
+/// Deliveries fill a run to its end if they have lasted this many times as long as what follows them.
+const TAIL_PARTS: i64 = 20;
 
 fn signature(parts: &impl Hash) -> u64 {
     let mut print = Fingerprint::new(Reference::default());
@@ -42,14 +49,19 @@ impl Kernel<'_> {
     pub(super) fn is_endless(&mut self) -> bool {
         let world = &mut *self.world;
         let events = world.events;
-        if self.program.until.is_some() || events < world.watch_from {
+        if self.program.until.is_some() {
             return false;
         }
-        let sequence = world.agenda.sequence();
-        let watch = world
-            .watch
-            .get_or_insert_with(|| Watch::new(events, sequence, ValueFlow::of(self.program).idle_counters()));
-        if watch.actions.size() > ACTIONS_MIN.max(events as usize / 8) {
+        world.watch_growing_json(self.program);
+        if events < world.watch_from {
+            return false;
+        }
+        if world.watch.is_none() {
+            world.begin_watch(self.program);
+        }
+        world.age_ids();
+        let actions = world.watch.as_ref().map_or(0, |watch| watch.actions.size());
+        if actions > ACTIONS_MIN.max(events as usize / 8) {
             let has_source = events >= SOURCE_EVENTS && world.has_endless_source(self.program);
             match &mut world.watch {
                 Some(watch) if has_source => (watch.is_endless, watch.has_source) = (true, true),
@@ -59,139 +71,24 @@ impl Kernel<'_> {
         }
         world.check_for_end(self.program)
     }
-
-    /// Watches a request with its values, and with the counters of its pass.
-    pub(super) fn watch_request(&mut self, id: TaskId, sent: &SentRequest) {
-        let Some((watch, task)) = self.world.watch.as_ref().zip(self.world.tasks.get(&id)) else {
-            return;
-        };
-        let (instance, idle) = (task.instance, Rc::clone(&watch.counters));
-        let service = self.world.instance(instance).service;
-        let is_counter =
-            |(_, value): &(u16, &Value)| matches!(value, Value::Int(_) | Value::Time(_) | Value::Interval(_));
-        let counters = (0..).zip(&task.locals).filter(is_counter);
-        let counters =
-            Vec::from_iter(counters.map(|(slot, value)| idle.hidden(Some(Holder::Local(service, slot)), value)));
-        let state = signature(&(instance, counters));
-        // A heartbeat sends the same every time, too, but has read nothing.
-        let has_item = task
-            .locals
-            .iter()
-            .any(|value| matches!(value, Value::Row(_) | Value::List(_)));
-        self.world.note_action(state, instance, None);
-        let entries = sent.batch.iter().flat_map(|batch| batch.entries.iter());
-        for payload in entries
-            .map(|entry| &entry.payload)
-            .chain(sent.batch.is_none().then_some(&sent.payload))
-        {
-            let (request, target) = (self.request_at(instance, sent.pc), self.target(instance, sent.pc));
-            let mut work = RepeatedWork::Step(sent.line, StepRole::Asks);
-            let values = match (payload, request, target) {
-                (Payload::Receipt(..) | Payload::Confirm(_) | Payload::Sleep(_), ..) => Payload::Nothing,
-                (Payload::Row(row) | Payload::Buffer(row), _, Some(to)) => {
-                    let hidden = idle.hidden_in(to, row);
-                    // With a counter as its key, each message is about another item.
-                    if has_item && hidden.values().first() == row.values().first() {
-                        work = RepeatedWork::Sent(to, row.clone());
-                    }
-                    Payload::Row(hidden)
-                }
-                (Payload::Sql(values), Some(Request::Sql { parameters, .. }), _) => {
-                    Payload::Sql(idle.hidden_among(service, parameters, values).into())
-                }
-                (Payload::Arguments(values), Some(Request::CallService { arguments, .. }), _) => {
-                    Payload::Arguments(idle.hidden_among(service, arguments, values).into())
-                }
-                _ => payload.clone(),
-            };
-            let action = signature(&(instance, sent.pc, values));
-            self.world.note_action(action, instance, Some(work));
-        }
-    }
-
-    /// The queue or outside party of a request; of a topic its first queue.
-    fn target(&self, instance: InstanceId, pc: u32) -> Option<Relation> {
-        match self.request_at(instance, pc)? {
-            Request::Publish { destination, .. } => Some(Relation::Queue(match *destination {
-                Destination::Queue(queue) => queue,
-                Destination::Topic(topic) => *self.program.topics[usize::from(topic)].queues.first()?,
-            })),
-            Request::CallOutside { outside, .. } => Some(Relation::Outside(*outside)),
-            _ => None,
-        }
-    }
-
-    pub(super) fn watch_answer(&mut self, id: TaskId, answer: &Result<Value, Failure>) {
-        if let Some(watch) = &self.world.watch
-            && !matches!(answer, Ok(Value::Handle(_)))
-            && let Some(instance) = self.world.instance_of(id)
-        {
-            let answer = answer.as_ref().map(|value| watch.counters.hidden(None, value));
-            self.world.note_action(signature(&(instance, answer)), instance, None);
-        }
-    }
-
-    /// Watches deliveries, failed passes, and the memory of the process.
-    pub(super) fn watch_event(&mut self, event: &Event) {
-        let (Some(watch), Some(instance)) = (&self.world.watch, event.instance) else {
-            return;
-        };
-        let is_of_backlog = event.cause.is_none_or(|cause| cause < watch.new_at);
-        let state = self.world.instance(instance);
-        let hidden = |(slot, value)| watch.counters.hidden(Some(Holder::Memory(state.service, slot)), value);
-        let memory = signature(&(instance, Vec::from_iter((0..).zip(state.memory.iter()).map(hidden))));
-        let is_first_step = event.cause.is_none() || event.cause == state.started_by;
-        self.world.note_action(memory, instance, None);
-        match &event.kind {
-            EventKind::Delivery { deliveries: 1, .. } | EventKind::Followed { .. } if is_of_backlog => {
-                self.world.note_progress();
-            }
-            &EventKind::Delivery {
-                queue,
-                message,
-                deliveries: 2..,
-            } => {
-                let stored = self
-                    .world
-                    .queue(queue)
-                    .present()
-                    .take(ACTIONS_MIN)
-                    .find(|own| own.number == message);
-                let work = stored.map(|stored| RepeatedWork::Delivered(queue, stored.row.clone()));
-                self.world.note_action(signature(&(queue, message)), instance, work);
-                if self.program.queues[usize::from(queue)].rules.attempts.is_some() {
-                    self.world.note_progress();
-                }
-            }
-            EventKind::Step {
-                step,
-                line,
-                outcome: StepOutcome::Ok | StepOutcome::Rows(1..),
-                ..
-            } => {
-                let request = self.service_of(instance).request(*step, *line);
-                if request.is_some_and(|request| !self.program.written_by(request).is_empty()) {
-                    let role = if is_first_step {
-                        StepRole::Starts
-                    } else {
-                        StepRole::Changes
-                    };
-                    let work = RepeatedWork::Step(*line, role);
-                    self.world
-                        .note_action(signature(&(instance, line, role)), instance, Some(work));
-                }
-            }
-            EventKind::PassFailed { line, failure } => {
-                let work = RepeatedWork::Failed(*line, failure.clone());
-                self.world
-                    .note_action(signature(&(line, failure)), instance, Some(work));
-            }
-            _ => {}
-        }
-    }
 }
 
 impl World {
+    fn begin_watch(&mut self, program: &Program) {
+        let flow = ValueFlow::of(program);
+        let has_source = program
+            .services
+            .iter()
+            .any(|service| source_lines(service).next().is_some());
+        let from = if has_source { UNMASKED_SOURCE_EVENTS } else { 0 };
+        self.watch = Some(Watch {
+            mask: flow
+                .mask_rules(program)
+                .map(|rules| IdMask::new(rules, self.draw_counts(), from)),
+            ..Watch::new(self.events, self.agenda.sequence(), flow.idle_counters())
+        });
+    }
+
     fn note_action(&mut self, action: u64, instance: InstanceId, work: Option<RepeatedWork>) {
         let (now, events) = (self.now, self.events);
         let Some(watch) = &mut self.watch else { return };
@@ -215,6 +112,13 @@ impl World {
     }
 
     fn note_progress(&mut self) {
+        self.begin_stretch();
+        if let Some(mask) = self.mask_mut() {
+            mask.quiet.clear();
+        }
+    }
+
+    fn begin_stretch(&mut self) {
         if let Some(watch) = &mut self.watch {
             (watch.new_at, watch.new_sequence) = (self.events, self.agenda.sequence());
         }
@@ -225,18 +129,59 @@ impl World {
         let Some(watch) = self
             .watch
             .as_ref()
-            .filter(|watch| self.events - watch.new_at >= REPEATED_EVENTS)
+            .filter(|watch| self.events - watch.new_at >= watch.stretch)
         else {
             return false;
         };
-        let is_endless = !self.waits_for_change(program, watch.new_sequence)
-            && !self.has_new_rows(program, watch)
-            && !self.counts_rounds(program, watch);
+        if self.waits_for_change(program, watch.new_sequence) || self.counts_rounds(program, watch) {
+            self.note_progress();
+            if let Some(watch) = &mut self.watch {
+                // Each timer must fire within one stretch.
+                watch.stretch = REPEATED_EVENTS.min(2 * watch.stretch);
+            }
+            return false;
+        }
+
+        let is_endless = self.repeats_plainly(program, watch) || self.repeats_with_mask(program, watch);
         match &mut self.watch {
             Some(watch) if is_endless => watch.is_endless = true,
-            _ => self.note_progress(),
+            _ => self.note_quiet_stretch(),
         }
         is_endless
+    }
+
+    /// One stretch is enough if it has the full length, and no id was hidden in it.
+    fn repeats_plainly(&self, program: &Program, watch: &Watch) -> bool {
+        let is_masked = self.mask().is_some_and(|mask| mask.used_at >= Some(watch.new_at));
+        let first_half = watch.new_at..watch.new_at.midpoint(self.events);
+        watch.stretch == REPEATED_EVENTS
+            && !is_masked
+            && !self.has_new_rows(program, watch, first_half, &NewIds::default())
+    }
+
+    /// Otherwise it takes three. The first may have the last input, whose ids are old by the third. That one is compared with the second.
+    fn repeats_with_mask(&self, program: &Program, watch: &Watch) -> bool {
+        let Some(mask) = self.mask() else { return false };
+        let [first, last] = &mask.quiet[..] else { return false };
+        let has_grown = |table: &Relation| {
+            self.facts_since(*table, first.events)
+                .any(|fact| fact.change == Change::Insert)
+        };
+        self.now - first.at >= mask.rules.dedupe_window
+            && !mask.rules.numbered_tables.iter().any(has_grown)
+            && !self.has_new_rows(program, watch, first.events..last.events, &self.ids_since(first, mask))
+    }
+
+    fn note_quiet_stretch(&mut self) {
+        self.begin_stretch();
+        let counts = self.draw_counts();
+        let Some(mask) = self.mask_mut() else { return };
+        if let [first, _] = &mask.quiet[..] {
+            // The stretches under examination must outlast the window.
+            let keeps_first = counts.at - first.at < mask.rules.dedupe_window;
+            mask.quiet.remove(usize::from(keeps_first));
+        }
+        mask.quiet.push(counts);
     }
 
     /// True if a timer writes in each round, before it has read or decided anything, and nothing is left that could stop it.
@@ -248,11 +193,7 @@ impl World {
             else {
                 return false;
             };
-            let timers = service
-                .blocks()
-                .filter(|(kind, _)| matches!(kind, TriggerKind::Every(_)));
-            let mut first_steps = timers.filter_map(|(_, code)| code.iter().find(|own| !prepares(own)));
-            first_steps.any(|step| matches!(step, Instruction::Step { line: own, request, .. } if own == line && always_adds(request)))
+            source_lines(service).any(|source| source == *line)
                 && !service.code.iter().any(|own| matches!(own, Instruction::Exit { .. }))
         };
         self.repeated(watch).any(is_source) && !self.waits_for_change(program, watch.first_sequence)
@@ -281,22 +222,26 @@ impl World {
         self.agenda.entries().any(is_coming) || self.armed.iter().any(|armed| is_approached(&armed.site))
     }
 
-    /// True if an update or delete in the second half of the stretch has values that none in the first half had: a counter runs.
-    fn has_new_rows(&self, program: &Program, watch: &Watch) -> bool {
-        let since = watch.new_at;
-        let middle = since.midpoint(self.events);
-        let tables = program
+    /// The newest first.
+    fn facts_since(&self, table: Relation, since: EventId) -> impl Iterator<Item = &Fact> {
+        let facts = self.facts(table);
+        let newest = (0..facts.len()).rev().filter_map(|index| facts.get(index));
+        newest.take_while(move |fact| (since..=self.events).contains(&fact.stamp.event))
+    }
+
+    /// True if an update or delete after the `earlier` events has values that none among them had: a counter runs.
+    fn has_new_rows(&self, program: &Program, watch: &Watch, earlier: Range<EventId>, ids: &NewIds) -> bool {
+        let mut tables = program
             .relations()
             .filter(|relation| matches!(relation, Relation::Table { .. }));
-        tables.map(|table| (table, self.facts(table))).any(|(table, facts)| {
+        tables.any(|table| {
             let values = |fact: &Fact| match fact.change {
-                Change::Update => signature(&watch.counters.hidden_in(table, &fact.row)),
-                _ => signature(&fact.row),
+                Change::Update => signature(&ids.masked_row(&watch.counters.hidden_in(table, &fact.row))),
+                _ => signature(&ids.masked_row(&fact.row)),
             };
-            let recent = (0..facts.len()).rev().filter_map(|index| facts.get(index));
-            let recent = recent.take_while(|fact| (since..=self.events).contains(&fact.stamp.event));
+            let recent = self.facts_since(table, earlier.start);
             let changes = recent.filter(|fact| fact.change != Change::Insert);
-            let (late, early): (Vec<_>, Vec<_>) = changes.partition(|fact| fact.stamp.event > middle);
+            let (late, early): (Vec<_>, Vec<_>) = changes.partition(|fact| fact.stamp.event > earlier.end);
             let known: BTreeSet<u64> = early.iter().map(|fact| values(fact)).collect();
             late.iter().any(|fact| !known.contains(&values(fact)))
         })
@@ -312,10 +257,15 @@ impl World {
 
     /// The actions that have been repeated up to now.
     fn repeated<'w>(&self, watch: &'w Watch) -> impl Iterator<Item = &'w Tally> {
-        let now = self.now;
-        let goes_on =
-            move |tally: &&Tally| tally.rounds >= ROUNDS_MIN && now - tally.at <= tally.every.saturating_mul(2);
-        watch.actions.values().filter(goes_on)
+        let (now, is_at_rest) = (self.now, self.is_over() || self.is_quiescent());
+        watch.actions.values().filter(move |tally| {
+            let pause = now - tally.at;
+            // The handlers of the last deliveries work on after the message is gone.
+            let is_last_work = is_at_rest
+                && matches!(tally.work, Some(RepeatedWork::Delivered(..)))
+                && pause <= (tally.at - tally.began) / TAIL_PARTS;
+            tally.rounds >= ROUNDS_MIN && (pause <= tally.every.saturating_mul(2) || is_last_work)
+        })
     }
 
     /// True if the run was stopped because it would repeat the same work for ever.
@@ -329,6 +279,25 @@ impl World {
         let Some(watch) = &self.watch else { return false };
         let mut long = self.repeated(watch).filter(|tally| tally.rounds > SWEPT_DELIVERIES_MAX);
         long.any(|tally| matches!(tally.work, Some(RepeatedWork::Delivered(..))))
+    }
+
+    /// True if the run has ended with the deliveries of one message, at a time at which its queue drops it.
+    pub(crate) fn has_redelivered_until_expiry(&self, program: &Program) -> bool {
+        let Some(RepeatedWork::Delivered(queue, _)) = self.repetition().map(|repetition| repetition.work) else {
+            return false;
+        };
+        program.queues[usize::from(queue)]
+            .rules
+            .expires
+            .is_some_and(|expires| expires <= self.now)
+    }
+
+    /// The line that has run most often, unless the run was stopped for another reason than its limit.
+    pub(crate) fn busiest_line(&self, program: &Program) -> Option<Repetition> {
+        if self.is_endless() || self.stopped_statement.is_some() {
+            return None;
+        }
+        self.line_counts.busiest(program, self.now)
     }
 
     /// True if an input, a fault, the end of an outage or an expiry may still end the work that the run repeats.
@@ -393,6 +362,19 @@ impl World {
             lasts_until: (!watch.is_endless).then_some(self.now),
         })
     }
+}
+
+/// The lines in which a timer adds something before it has read or decided anything.
+fn source_lines(service: &Service) -> impl Iterator<Item = u32> {
+    let timers = service
+        .blocks()
+        .filter(|(kind, _)| matches!(kind, TriggerKind::Every(_)));
+    timers.filter_map(
+        |(_, code)| match code.iter().find(|instruction| !prepares(instruction))? {
+            Instruction::Step { line, request, .. } if always_adds(request) => Some(*line),
+            _ => None,
+        },
+    )
 }
 
 fn prepares(instruction: &Instruction) -> bool {

@@ -9,6 +9,7 @@ use super::start::begin;
 use super::trace::{CrashPoint, Ended, Event, EventKind, InstanceId, StepOccurrence};
 use super::world::World;
 use crate::base::fact::EventId;
+use crate::base::meter::WorkMeter;
 use crate::base::value::{Millis, Name};
 use crate::model::program::{Fault, Program};
 use std::cell::OnceCell;
@@ -106,8 +107,8 @@ impl RunInProgress {
     /// Continues for about this much work (an event costs about 10; an idle poll or an instruction about 1). True at
     /// the end of the run.
     pub fn advance(&mut self, work: u64) -> bool {
-        let until = self.world.work_done().saturating_add(work);
-        while self.ended.is_none() && self.world.work_done() < until {
+        let slice = WorkMeter::start();
+        while self.ended.is_none() && slice.spent() < work {
             self.ended = self.kernel().turn();
             if self.world.events >= self.checkpoint_at {
                 self.checkpoints.push(self.world.clone());

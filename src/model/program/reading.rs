@@ -1,8 +1,25 @@
 //! Finds out whether the course of a service can depend on the clock or on a field.
 
-use super::{Instruction, Request, Service};
+use super::{Instruction, Program, Request, Service, TriggerKind};
 use crate::model::expression::{Expr, Function};
 use crate::model::sql::Statement;
+
+impl Program {
+    /// False if neither a broker nor a service that can get a message reads a field of this name.
+    pub(crate) fn may_read_message_field(&self, name: &str) -> bool {
+        let gets_messages = |service: &&Service| {
+            let mut kinds = service.triggers.iter().map(|trigger| &trigger.kind);
+            kinds.any(|kind| matches!(kind, TriggerKind::Receive { .. } | TriggerKind::Handle { .. }))
+        };
+        name == "key"
+            || name == "id" && self.queues.iter().any(|queue| queue.rules.dedupe.is_some())
+            || self
+                .services
+                .iter()
+                .filter(gets_messages)
+                .any(|service| service.reads_field(name))
+    }
+}
 
 impl Service {
     /// True if its course may depend on the time. An insert only stores it.

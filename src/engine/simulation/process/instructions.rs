@@ -167,6 +167,7 @@ impl Kernel<'_> {
                 },
             }
         }
+        self.count_loop_without_request(id, INSTRUCTIONS_PER_TURN);
         // Ends the turn so that the kernel can check the budget.
         self.world
             .agenda

@@ -2,10 +2,11 @@
 
 use super::super::trace::InstanceId;
 use crate::base::fact::EventId;
-use crate::base::value::{Millis, Row};
+use crate::base::limits::REPEATED_EVENTS;
+use crate::base::value::{Millis, Name, Row};
 use crate::model::expression::Failure;
 use crate::model::program::Relation;
-use crate::model::program::value_flow::IdleCounters;
+use crate::model::program::value_flow::{IdleCounters, MaskRules};
 use rpds::RedBlackTreeMap;
 use std::rc::Rc;
 
@@ -23,6 +24,10 @@ pub(in crate::engine::simulation) struct Watch {
     pub has_source: bool,
     /// The values that do not count as new.
     pub counters: Rc<IdleCounters>,
+    /// Events without anything new after which the run is examined.
+    pub stretch: u32,
+    /// `None` if new ids count as new work.
+    pub mask: Option<Box<IdMask>>,
 }
 
 impl Watch {
@@ -35,8 +40,49 @@ impl Watch {
             is_endless: false,
             has_source: false,
             counters: Rc::new(counters),
+            stretch: REPEATED_EVENTS,
+            mask: None,
         }
     }
+}
+
+/// The state with which a watch hides new ids; see `id_mask`.
+#[derive(Clone, Debug)]
+pub(in crate::engine::simulation) struct IdMask {
+    pub rules: Rc<MaskRules>,
+    /// It hides nothing before this event.
+    pub from: EventId,
+    /// The ids after `older` are new. `newer` will take its place.
+    pub older: DrawCounts,
+    pub newer: DrawCounts,
+    /// The last event at which it has hidden something.
+    pub used_at: Option<EventId>,
+    /// The ends of the last stretches, in which nothing new has happened or was to come.
+    pub quiet: Vec<DrawCounts>,
+}
+
+impl IdMask {
+    pub fn new(rules: MaskRules, counts: DrawCounts, from: EventId) -> Box<IdMask> {
+        Box::new(IdMask {
+            rules: Rc::new(rules),
+            from,
+            older: counts.clone(),
+            newer: counts,
+            used_at: None,
+            quiet: Vec::new(),
+        })
+    }
+}
+
+/// The numbers of ids that were drawn up to one moment.
+#[derive(Clone, Debug)]
+pub(in crate::engine::simulation) struct DrawCounts {
+    pub events: EventId,
+    pub at: Millis,
+    /// By prefix.
+    pub fresh: RedBlackTreeMap<Name, i64>,
+    /// By database.
+    pub uuids: Vec<u64>,
 }
 
 /// The rounds of one action.
@@ -63,6 +109,8 @@ pub(crate) enum RepeatedWork {
     Failed(u32, Rc<Failure>),
     /// Any other request, in this line. It may be a heartbeat.
     Step(u32, StepRole),
+    /// The line that has run most often when a run reaches its limit, with whatever values.
+    Busiest(u32),
 }
 
 /// The part that a request has in keeping a run busy, the likeliest cause first.
@@ -70,6 +118,8 @@ pub(crate) enum RepeatedWork {
 pub(crate) enum StepRole {
     /// It changes something as the first step of its pass.
     Starts,
+    /// A timer writes or sends a new id with it.
+    Draws,
     Changes,
     Asks,
 }
@@ -82,6 +132,7 @@ impl RepeatedWork {
             RepeatedWork::Sent(..) => 1,
             RepeatedWork::Failed(..) => 2,
             RepeatedWork::Step(_, role) => 3 + *role as u8,
+            RepeatedWork::Busiest(_) => u8::MAX,
         }
     }
 }
@@ -102,6 +153,11 @@ pub struct Repetition {
 impl Repetition {
     /// False for work that a healthy design may do for ever.
     pub(crate) fn is_harmful(&self) -> bool {
-        !matches!(self.work, RepeatedWork::Step(..))
+        !matches!(self.work, RepeatedWork::Step(..) | RepeatedWork::Busiest(_))
+    }
+
+    /// False if it only names a busy line, whose work may well end.
+    pub(crate) fn is_same_work(&self) -> bool {
+        !matches!(self.work, RepeatedWork::Busiest(_))
     }
 }
