@@ -25,6 +25,7 @@ mod event_limit;
 mod kept_checks;
 mod kinds;
 mod sample;
+mod short_sweep;
 mod small_copy;
 mod spellings;
 mod staged_check;
@@ -46,6 +47,9 @@ pub(crate) use kept_checks::KeptChecks;
 pub(crate) use kinds::FaultKinds;
 pub use kinds::UnknownFaultKind;
 pub(crate) use sample::Sampling;
+pub(crate) use short_sweep::ShortSweep;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use short_sweep::is_slow_to_sweep;
 pub(crate) use small_copy::SmallCopy;
 pub(crate) use spellings::{misleading_spellings, spelling_notes};
 pub(crate) use staged_check::{CheckStage, StagedCheck};

@@ -41,7 +41,7 @@ enum FirstVisits {
 impl StagedCheck {
     pub fn new(whole: DesignCheck) -> StagedCheck {
         let sweep = whole.partial_sweep();
-        let first_visits = match sweep.is_endless || sweep.is_within(SHORT_SWEEP_EVENTS) {
+        let first_visits = match sweep.is_endless || sweep.short.is_some() || sweep.is_within(SHORT_SWEEP_EVENTS) {
             true => FirstVisits::Skipped,
             false => FirstVisits::Planned,
         };
