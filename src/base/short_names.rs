@@ -1,8 +1,8 @@
 //! Short forms of uuids and long names, for sentences and drawings. Traces and stored reports keep the whole value.
 
 const UUID_LENGTH: usize = 36;
-/// The beginning of each uuid that a simulated database generates. A counter follows.
-const GENERATED: &str = "00000000-0000-4000-8000-";
+/// The beginnings of generated uuids, up to their version. Then come 8 for a database or 9 for the services, the series, and a counter.
+const GENERATED: [&str; 2] = ["00000000-0000-4000-", "00000000-0000-7000-"];
 
 pub(crate) fn is_uuid(text: &str) -> bool {
     let is_in_place = |(index, sign): (usize, u8)| match index {
@@ -12,7 +12,7 @@ pub(crate) fn is_uuid(text: &str) -> bool {
     text.len() == UUID_LENGTH && text.bytes().enumerate().all(is_in_place)
 }
 
-/// Shortens each uuid in a text: a generated one to "…002a", any other to "550e…0000".
+/// Shortens each uuid in a text: a generated one to "…002a" or, with its source, "4801…002a"; any other to "550e…0000".
 pub(crate) fn with_short_uuids(text: &str) -> String {
     let mut short = String::with_capacity(text.len());
     let mut rest = text;
@@ -29,9 +29,15 @@ pub(crate) fn with_short_uuids(text: &str) -> String {
 }
 
 fn short_uuid(uuid: &str) -> String {
-    match uuid.strip_prefix(GENERATED) {
-        Some(counter) => format!("…{:0>4}", counter.trim_start_matches('0')),
-        None => format!("{}…{}", &uuid[..4], &uuid[UUID_LENGTH - 4..]),
+    if !GENERATED.iter().any(|start| uuid.starts_with(start)) {
+        return format!("{}…{}", &uuid[..4], &uuid[UUID_LENGTH - 4..]);
+    }
+
+    let (version, party) = (&uuid[14..15], &uuid[19..20]);
+    let [series, counter] = [&uuid[20..23], &uuid[24..]].map(|digits| digits.trim_start_matches('0'));
+    match (version, party, series) {
+        ("4", "8", "") => format!("…{counter:0>4}"),
+        _ => format!("{version}{party}{series:0>2}…{counter:0>4}"),
     }
 }
 
@@ -61,6 +67,11 @@ mod tests {
     #[test]
     fn generated_uuids_stay_different() {
         assert_eq!(with_short_uuids("00000000-0000-4000-8000-00000001002a"), "…1002a");
+        let sources = ["4000-8001", "4000-9000", "7000-8000", "7000-8101", "7000-9000"];
+        assert_eq!(
+            sources.map(|source| with_short_uuids(&format!("00000000-0000-{source}-00000000002a"))),
+            ["4801…002a", "4900…002a", "7800…002a", "78101…002a", "7900…002a"]
+        );
     }
 
     #[test]

@@ -83,6 +83,8 @@ pub struct Database {
     has_exceeded_steps: bool,
     /// Number of the last `gen_random_uuid()`.
     uuids: u64,
+    /// Tells its uuids from those of other databases.
+    id_series: u16,
     /// `None`: transactions have no ids.
     last_transaction_id: Option<u64>,
 }
@@ -122,6 +124,11 @@ pub struct PendingRow {
 impl Database {
     /// Creates the tables and inserts the initial rows, stamped [`INITIAL`]. Fails if an initial insert fails.
     pub fn new(schema: &DatabaseSchema) -> Result<Database, Failure> {
+        Database::with_id_series(schema, 0)
+    }
+
+    /// As [`Database::new`], for one of several databases.
+    pub(in crate::engine) fn with_id_series(schema: &DatabaseSchema, id_series: u16) -> Result<Database, Failure> {
         let advisory = TableSchema {
             name: Name::from("advisory locks"),
             names: Rc::new([]),
@@ -141,6 +148,7 @@ impl Database {
             volatile_reads: 0,
             has_exceeded_steps: false,
             uuids: 0,
+            id_series,
             last_transaction_id: schema.has_transaction_ids.then_some(0),
         };
         for insert in &schema.initial {

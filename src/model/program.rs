@@ -9,6 +9,7 @@ pub(crate) mod control_flow;
 mod design;
 mod fault;
 mod finding;
+pub(crate) mod id_series;
 mod intake;
 mod lookup;
 mod missing_site;

@@ -28,7 +28,9 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         instances: Vector::new(),
         tasks: RedBlackTreeMap::new(),
         next_task: 1,
-        databases: program.databases.iter().map(load).map(CopyOnWrite::from).collect(),
+        databases: (0..program.databases.len())
+            .map(|index| CopyOnWrite::from(load(program, index)))
+            .collect(),
         broker: Broker::configured(program),
         outsides: program.outsides.iter().map(|_| OutsideState::new()).collect(),
         armed: Rc::new(faults.iter().map(|fault| ArmedFault::resolve(program, fault)).collect()),
@@ -83,14 +85,15 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
 }
 
 /// [`check`] reports initial rows that a database refuses; a run continues without them.
-fn load(schema: &DatabaseSchema) -> Database {
-    Database::new(schema).unwrap_or_else(|_| {
+fn load(program: &Program, index: usize) -> Database {
+    let (schema, series) = (&program.databases[index], program.id_series(index));
+    Database::with_id_series(schema, series).unwrap_or_else(|_| {
         let without = DatabaseSchema {
             initial: Vec::new(),
             ..schema.clone()
         };
         // Only initial rows can be refused.
-        Database::new(&without).expect("an empty database")
+        Database::with_id_series(&without, series).expect("an empty database")
     })
 }
 

@@ -33,6 +33,8 @@ pub struct Settings {
     /// Set only by a check that asks whether a result rests on the usual rule.
     pub(crate) other_rule: Option<OtherRule>,
     pub(crate) allowed_differences: Vec<AllowedDifference>,
+    /// By the number of the database; see [`super::id_series`].
+    pub(crate) id_series: Vec<u16>,
 }
 
 /// A place behind `allow differences in`. It raises no doubt; promises about it still count.

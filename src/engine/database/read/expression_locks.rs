@@ -29,6 +29,7 @@ pub(in crate::engine::database) struct ExpressionLocks {
     /// The lock to wait for, and its holder.
     waits: Cell<Option<(LockTarget, SessionId)>>,
     uuids: Cell<u64>,
+    id_series: u16,
     /// The id that the transaction has, or gets when it is asked for.
     pub(super) transaction_id: Option<u64>,
     takes_transaction_id: Cell<bool>,
@@ -49,6 +50,7 @@ impl ExpressionLocks {
             ),
             waits: Cell::new(None),
             uuids: Cell::new(database.uuids),
+            id_series: database.id_series,
             transaction_id: database.transaction_id(session),
             takes_transaction_id: Cell::new(false),
         }
@@ -73,7 +75,11 @@ impl ExpressionLocks {
 
     pub(super) fn uuid(&self) -> Value {
         self.uuids.set(self.uuids.get() + 1);
-        Value::text(format!("00000000-0000-4000-8000-{:012x}", self.uuids.get()))
+        Value::text(format!(
+            "00000000-0000-4000-8{:03x}-{:012x}",
+            self.id_series,
+            self.uuids.get()
+        ))
     }
 
     pub(super) fn take_transaction_id(&self) -> Value {
