@@ -6,7 +6,7 @@ use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::base::value::Value;
 use crate::model::expression::{Expr, Function, Operator, Slot, SqlType};
-use crate::model::program::value_flow::{Holder, ValueFlow};
+use crate::model::program::value_flow::{Holder, ordered_uuids};
 use crate::model::program::{AssignTarget, Instruction, Program, Request, Service, TriggerKind};
 use crate::model::sql::{Select, Statement};
 
@@ -28,8 +28,8 @@ pub(crate) fn misleading_spellings(program: &Program) -> Vec<Doubt> {
         }
         doubts.extend(reads_before_start(program, number, service));
     }
-    for (line, column) in ValueFlow::of(program).ordered_uuids() {
-        let name = column.name(program).unwrap_or_default();
+    for (line, holder) in ordered_uuids(program) {
+        let name = holder.name(program).unwrap_or_default();
         doubts.push(Doubt::at_line(KIND, line, name, |language| {
             texts::spelling_uuid(language, &line, &name)
         }));

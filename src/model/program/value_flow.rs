@@ -1,8 +1,11 @@
 //! Data-flow analysis of a program: where each value comes from, and which values decide what a run does.
 //!
-//! The analysis ignores the order of statements, and joins all fields that have the same name.
+//! The analysis ignores the order of statements, and joins all fields that have the same name. Only `uuid_order` keeps them apart.
 
 mod reader;
+mod uuid_order;
+
+pub(crate) use uuid_order::ordered_uuids;
 
 use super::{Program, Relation};
 use crate::base::sorting::Inserting;
@@ -47,6 +50,12 @@ pub(crate) enum Holder {
     Generator,
     /// Sequences, positions in a log, and the count of deliveries.
     Numbering,
+    /// A field of the rows, messages or JSON in another holder. Only `uuid_order` has this holder and the next two.
+    FieldOf(Box<Holder>, Name),
+    /// The messages of a queue.
+    Messages(u16),
+    /// The rows or the JSON that one statement or call makes, by a running number.
+    Made(u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,7 +105,7 @@ pub(crate) struct IdleCounters {
 
 impl ValueFlow {
     pub fn of(program: &Program) -> ValueFlow {
-        reader::read(program)
+        reader::read(program, reader::Followed::AllValues)
     }
 
     /// Returns the holders whose values may differ between two correct runs: times, generated ids, names of processes, and counts of attempts.
@@ -187,17 +196,6 @@ impl ValueFlow {
         reads.any(|holder| times.contains(holder))
     }
 
-    /// Returns the lines that sort or compare a column of random uuids by size, each with the column.
-    pub fn ordered_uuids(&self) -> impl Iterator<Item = (u32, &Holder)> {
-        let is_random = |holder: &&Holder| {
-            let mut assignments = self.assignments.iter();
-            matches!(holder, Holder::Column(..))
-                && assignments.any(|own| own.to == **holder && own.from == [Holder::Uuid])
-        };
-        let orderings = self.decisions.iter().filter(|decision| decision.is_ordering);
-        orderings.filter_map(move |decision| Some((decision.line, decision.reads.iter().find(is_random)?)))
-    }
-
     /// Adds the holders that get values from the known ones.
     fn reached(&self, mut known: BTreeSet<Holder>, passes: fn(Transfer) -> bool) -> BTreeSet<Holder> {
         loop {
@@ -227,7 +225,7 @@ impl Holder {
         let service = |service: &u16| program.services.get(usize::from(*service));
         Some(match self {
             Holder::Column(relation, column) => program.table_schema(*relation)?.names.get(usize::from(*column))?,
-            Holder::Field(name) => name,
+            Holder::Field(name) | Holder::FieldOf(_, name) => name,
             Holder::Local(own, slot) => service(own)?.local_names.get(usize::from(*slot))?,
             Holder::Memory(own, slot) => &service(own)?.memory.get(usize::from(*slot))?.0,
             _ => return None,

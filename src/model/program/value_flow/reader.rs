@@ -1,14 +1,29 @@
 //! Collects the assignments and decisions of a program.
 
+mod uuids;
+
 use super::{Assignment, Decision, Holder, Transfer, ValueFlow};
-use crate::base::value::Value;
+use crate::base::value::{Name, Value};
 use crate::model::expression::FurtherFunction;
 use crate::model::expression::{Aggregate, Expr, Function, Operator};
 use crate::model::program::{AssignTarget, FollowStart, Instruction, Program, Relation, Request, TriggerKind};
 use crate::model::sql::{self, Insert, Items, Join, RowSource, Select, Statement};
 use std::rc::Rc;
 
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Followed {
+    /// Misses no flow, and finds some that do not exist.
+    AllValues,
+    /// Only the flows that keep the order of a uuid. Fields of different rows stay apart.
+    UuidOrder,
+}
+
 struct Reader<'p> {
+    followed: Followed,
+    /// The rows of the current statement.
+    rows: Holder,
+    /// Number of the last [`Holder::Made`].
+    made: u32,
     program: &'p Program,
     flow: ValueFlow,
     service: u16,
@@ -19,8 +34,11 @@ struct Reader<'p> {
     scopes: Vec<Vec<Holder>>,
 }
 
-pub(super) fn read(program: &Program) -> ValueFlow {
+pub(super) fn read(program: &Program, followed: Followed) -> ValueFlow {
     let mut reader = Reader {
+        followed,
+        rows: Holder::Made(0),
+        made: 0,
         program,
         flow: ValueFlow::default(),
         service: 0,
@@ -39,6 +57,9 @@ pub(super) fn read(program: &Program) -> ValueFlow {
         service.triggers.iter().for_each(|own| reader.trigger(&own.kind));
         service.code.iter().for_each(|own| reader.instruction(own));
     }
+    if followed == Followed::UuidOrder {
+        reader.follow_messages();
+    }
     reader.flow
 }
 
@@ -46,6 +67,23 @@ impl<'p> Reader<'p> {
     fn columns(&self, relation: Relation) -> Vec<Holder> {
         let count = self.program.table_schema(relation).map_or(0, |own| own.names.len());
         Vec::from_iter((0..count as u16).map(|column| Holder::Column(relation, column)))
+    }
+
+    fn field_of(&self, rows: &Holder, name: &Name) -> Holder {
+        match self.followed {
+            Followed::AllValues => Holder::Field(name.clone()),
+            Followed::UuidOrder => Holder::FieldOf(Box::new(rows.clone()), name.clone()),
+        }
+    }
+
+    /// A field of the rows of the current statement.
+    fn field(&self, name: &Name) -> Holder {
+        self.field_of(&self.rows, name)
+    }
+
+    fn new_holder(&mut self) -> Holder {
+        self.made += 1;
+        Holder::Made(self.made)
     }
 
     fn table(&self, table: u16) -> Relation {
@@ -76,7 +114,10 @@ impl<'p> Reader<'p> {
 
     fn trigger(&mut self, trigger: &TriggerKind) {
         let TriggerKind::Follow {
-            database, table, after, ..
+            database,
+            table,
+            after,
+            change,
         } = trigger
         else {
             return;
@@ -84,7 +125,10 @@ impl<'p> Reader<'p> {
         self.database = *database;
         for column in self.columns(self.table(*table)) {
             let name = column.name(self.program).unwrap_or_default().into();
-            self.copy(vec![column], Holder::Field(name));
+            self.copy(
+                vec![column],
+                self.field_of(&Holder::Local(self.service, *change), &name),
+            );
         }
         for position in ["row", "commit"] {
             self.copy(vec![Holder::Numbering], Holder::Field(position.into()));
@@ -111,7 +155,11 @@ impl<'p> Reader<'p> {
                 line, request, into, ..
             } => {
                 self.line = *line;
-                let result = self.request(request);
+                self.rows = self.new_holder();
+                let mut result = self.request(request);
+                if self.followed == Followed::UuidOrder {
+                    self.follow_rows(request, &mut result);
+                }
                 if let Some(into) = into {
                     self.copy(result, self.variable(*into));
                 }
@@ -147,9 +195,9 @@ impl<'p> Reader<'p> {
             Request::Publish { fields, .. } => {
                 let drops_repeats = self.program.queues.iter().any(|queue| queue.rules.dedupe.is_some());
                 for (name, value) in fields {
-                    self.assign(Holder::Field(name.clone()), value);
+                    self.assign(self.field(name), value);
                     if drops_repeats || &**name == "key" {
-                        self.decide(vec![Holder::Field(name.clone())], None, false);
+                        self.decide(vec![self.field(name)], None, false);
                     }
                 }
             }
@@ -220,7 +268,7 @@ impl<'p> Reader<'p> {
         if let Some(select) = &insert.select {
             self.select(select);
             for (column, name) in columns().zip(select.items.names.iter()) {
-                self.copy(vec![Holder::Field(name.clone())], column);
+                self.copy(vec![self.field(name)], column);
             }
         }
         // The columns of `excluded` follow those of the table.
@@ -245,7 +293,7 @@ impl<'p> Reader<'p> {
         let mut columns = Vec::new();
         for part in &join.parts {
             let names = &join.names[usize::from(part.start)..usize::from(part.start + part.width)];
-            let fields = Vec::from_iter(names.iter().cloned().map(Holder::Field));
+            let fields = Vec::from_iter(names.iter().map(|name| self.field(name)));
             let selects = match &part.rows {
                 RowSource::Select(select) => std::slice::from_ref(select),
                 RowSource::Union(union) => &union.selects[..],
@@ -254,7 +302,7 @@ impl<'p> Reader<'p> {
             for select in selects {
                 self.select(select);
                 for (name, field) in select.items.names.iter().zip(&fields) {
-                    self.copy(vec![Holder::Field(name.clone())], field.clone());
+                    self.copy(vec![self.field(name)], field.clone());
                 }
             }
             columns.extend(match part.rows {
@@ -267,7 +315,7 @@ impl<'p> Reader<'p> {
             self.conditions(&part.on);
             if let RowSource::Unnest(arrays) = &part.rows {
                 for ((array, _), name) in arrays.iter().zip(&join.names[usize::from(part.start)..]) {
-                    self.assign(Holder::Field(name.clone()), array);
+                    self.assign(self.field(name), array);
                 }
             }
         }
@@ -285,7 +333,8 @@ impl<'p> Reader<'p> {
         }
         self.decide_by(select.limit.iter().chain(&select.offset), false);
         for window in &select.windows {
-            let keys = window.order_by.iter().map(|key| &key.expr);
+            let mut keys = window.order_by.iter().map(|key| &key.expr);
+            self.decide_by(keys.next(), true);
             self.decide_by(keys.chain(&window.partition_by), false);
         }
         let first = self.items(&select.items);
@@ -315,9 +364,9 @@ impl<'p> Reader<'p> {
 
     fn items(&mut self, items: &Items) -> Vec<Holder> {
         for (name, value) in items.names.iter().zip(&items.exprs) {
-            self.assign(Holder::Field(name.clone()), value);
+            self.assign(self.field(name), value);
         }
-        Vec::from_iter(items.names.first().cloned().map(Holder::Field))
+        Vec::from_iter(items.names.first().map(|name| self.field(name)))
     }
 
     fn conditions<'e>(&mut self, conditions: impl IntoIterator<Item = &'e Expr>) {
@@ -390,6 +439,12 @@ impl<'p> Reader<'p> {
     /// Returns the sources of a value, and notes the decisions in it. A truth value has none.
     fn reads(&mut self, expr: &Expr) -> Vec<Holder> {
         use Operator::{Equal, Greater, GreaterOrEqual, Less, LessOrEqual, NotEqual};
+        if self.followed == Followed::UuidOrder
+            && let Some(sources) = self.sources_of_order(expr)
+        {
+            return sources;
+        }
+
         let mut operands = Vec::new();
         expr.for_each_operand(&mut |operand| operands.push(operand));
         let mut inner = Vec::from_iter(operands.iter().flat_map(|operand| self.reads(operand)));
