@@ -107,6 +107,8 @@ pub enum ExpressionKind {
     Exists(SelectSyntax),
     Scalar(SelectSyntax),
     Cast(Expression, SqlType),
+    /// `x::jsonb`, `x::json`.
+    JsonCast(Expression),
     /// `x::int[]`, with the type of the items.
     ArrayCast(Expression, SqlType),
     Call(Ident, Vec<Expression>),

@@ -49,6 +49,8 @@ pub struct ForeignKeySyntax {
 #[derive(Clone, Debug, PartialEq)]
 pub struct ColumnSyntax {
     pub is_array: bool,
+    /// `json` or `jsonb`.
+    pub is_json: bool,
     pub name: Ident,
     pub kind: SqlType,
     /// The name of an enum type.

@@ -3,6 +3,7 @@
 mod extent;
 mod functions;
 mod further;
+pub mod json;
 mod names;
 mod operands;
 mod sql_only;
@@ -11,13 +12,14 @@ pub use further::is_further_function;
 pub(crate) use further::is_uuid_function;
 pub use operands::in_order_of;
 
-use super::symbols::{Symbols, table_shape};
+use super::symbols::Symbols;
 use super::types::{self, RowShape, Type};
 use super::variables::Variables;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, ExpressionKind, Ident, SelectSyntax};
 use crate::language::diagnostics::{Diagnostic, Problem, Span};
-use crate::model::expression::{Aggregate, Expr, Function};
+use crate::model::expression::{Aggregate, Expr, Function, SqlType};
+use crate::model::program::Relation;
 use crate::model::sql::{self, Window};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -226,6 +228,7 @@ impl<'a> Compiler<'a> {
             ExpressionKind::Exists(select) => self.exists(select, span),
             ExpressionKind::Scalar(select) => self.scalar(select, span),
             ExpressionKind::Cast(operand, kind) => self.cast(operand, *kind, span),
+            ExpressionKind::JsonCast(operand) => typed(self.cast(operand, SqlType::Text, span).expr, Type::Json),
             ExpressionKind::ArrayCast(operand, _) => match self.field_of_each(operand) {
                 Some(list) => typed(Expr::Call(Function::ToArray, vec![list.expr]), Type::Text),
                 None => self.builtin(Function::ToArray, std::slice::from_ref(operand), span),
@@ -247,7 +250,10 @@ pub fn typed(expr: Expr, kind: Type) -> Typed {
 
 /// The shape of a table's rows.
 pub fn shape_of(symbols: &Symbols, database: u16, table: u16) -> Vec<(Name, Type)> {
-    symbols.table_schema(database, table).map_or_else(Vec::new, table_shape)
+    let schema = symbols.table_schema(database, table);
+    schema.map_or_else(Vec::new, |schema| {
+        symbols.table_shape(Relation::Table { database, table }, schema)
+    })
 }
 
 /// Syntax error for an expression that SQL does not have.

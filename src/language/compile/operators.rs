@@ -76,7 +76,7 @@ fn arithmetic(operator: Operator, left: &Type, right: &Type) -> Option<Type> {
 /// True if PostgreSQL has this cast.
 pub fn can_cast(from: &Type, to: SqlType) -> bool {
     match (from, to) {
-        (Type::Nothing | Type::Any | Type::Text | Type::Enum(_), _) => true,
+        _ if from.is_text() || !from.is_known() => true,
         (Type::Row(_) | Type::List(_) | Type::Receipt | Type::Handle, _) => false,
         (_, SqlType::Text) => true,
         (Type::Int, SqlType::Boolean) | (Type::Bool, SqlType::Int) => true,

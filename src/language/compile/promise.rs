@@ -1,8 +1,8 @@
 //! Compiler for promises.
 
-use super::expression::{Compiler, Names, PromiseShapes, shape_of};
+use super::expression::{Compiler, Names, PromiseShapes, json, shape_of};
 use super::operators;
-use super::symbols::{Symbols, table_shape, unknown};
+use super::symbols::{Symbols, unknown};
 use super::types::{RowShape, Type};
 use crate::base::value::Name;
 use crate::language::ast::{self, Expression, File, Ident};
@@ -204,7 +204,7 @@ impl PromiseCompiler<'_> {
     fn value(&mut self, select: &ast::SelectSyntax, equals: &Expression) -> Option<PromiseKind> {
         let mut compiler = self.compiler(PromiseShapes::default());
         let database = compiler.database_of(select)?;
-        let (compiled, shape) = compiler.select(database, select)?;
+        let (mut compiled, shape) = compiler.select(database, select)?;
         let kind = match &*shape {
             [(_, kind)] => kind.clone(),
             several => {
@@ -224,6 +224,7 @@ impl PromiseCompiler<'_> {
             };
             compiler.report(equals.span, problem);
         }
+        json::normalise_with_column(&mut value, &mut compiled, 0, &kind);
         let equals: Expr = value.expr;
         Some(PromiseKind::Value {
             database,
@@ -351,7 +352,7 @@ fn shape(relation: Relation, symbols: &Symbols) -> RowShape {
         Relation::Outside(outside) => {
             let outside = symbols.outsides.get(usize::from(outside));
             outside
-                .map_or_else(Vec::new, |outside| table_shape(&outside.record))
+                .map_or_else(Vec::new, |outside| symbols.table_shape(relation, &outside.record))
                 .into()
         }
     }

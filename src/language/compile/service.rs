@@ -104,7 +104,7 @@ pub(super) fn learn_field(symbols: &Symbols, inferred: &mut Inferred, queue: u16
         .and_then(|schema| schema.fields.iter().position(|name| name == field));
     let known = position.and_then(|position| inferred.fields.get_mut(queue)?.get_mut(position));
     if let Some(known) = known {
-        *known = known.join(kind).flattened();
+        *known = known.join(kind.in_message()).flattened();
     }
 }
 

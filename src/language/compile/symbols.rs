@@ -12,7 +12,8 @@ use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::language::ast::{self, File, Ident};
 use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
-use crate::model::program::{BrokerSchema, Outside, QueueSchema, Topic};
+use crate::model::program::settings::JsonColumn;
+use crate::model::program::{BrokerSchema, Outside, QueueSchema, Relation, Topic};
 use crate::model::sql::{Column, DatabaseSchema, TableSchema};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -21,6 +22,7 @@ use std::rc::Rc;
 pub struct Symbols {
     /// The names of the columns of all tables that are declared as arrays.
     pub array_columns: Vec<Name>,
+    pub json_columns: Vec<JsonColumn>,
     pub databases: Vec<DatabaseSchema>,
     pub brokers: Vec<BrokerSchema>,
     pub queues: Vec<QueueSchema>,
@@ -76,8 +78,28 @@ pub fn empty(file: &File, diagnostics: &mut Vec<Diagnostic>) -> Symbols {
     let arrays = tables.flat_map(|table| &table.columns).filter(|column| column.is_array);
     Symbols {
         array_columns: arrays.map(|column| column.name.text.clone()).collect(),
+        json_columns: json_columns(file),
         ..Symbols::default()
     }
+}
+
+fn json_columns(file: &File) -> Vec<JsonColumn> {
+    let mut found = Vec::new();
+    let mut add = |relation, table: &ast::TableSyntax| {
+        for (column, syntax) in table.columns.iter().enumerate().filter(|(_, syntax)| syntax.is_json) {
+            let line = syntax.name.span.line;
+            found.push(JsonColumn { relation, column, line });
+        }
+    };
+    for (database, syntax) in (0..=u16::MAX).zip(&file.databases) {
+        for (table, syntax) in (0..=u16::MAX).zip(&syntax.tables) {
+            add(Relation::Table { database, table }, syntax);
+        }
+    }
+    for (outside, syntax) in (0..=u16::MAX).zip(&file.outsides) {
+        add(Relation::Outside(outside), &syntax.record);
+    }
+    found
 }
 
 /// Declares the brokers and services.
@@ -177,11 +199,18 @@ pub fn type_of(column: &Column) -> Type {
     }
 }
 
-/// The columns with their types.
-pub fn table_shape(table: &TableSchema) -> Vec<(Name, Type)> {
-    table
-        .columns
-        .iter()
-        .map(|column| (column.name.clone(), type_of(column)))
-        .collect()
+impl Symbols {
+    /// The columns with their types.
+    pub fn table_shape(&self, relation: Relation, table: &TableSchema) -> Vec<(Name, Type)> {
+        let mut shape = Vec::from_iter(
+            table
+                .columns
+                .iter()
+                .map(|column| (column.name.clone(), type_of(column))),
+        );
+        for json in self.json_columns.iter().filter(|json| json.relation == relation) {
+            shape[json.column].1 = Type::Json;
+        }
+        shape
+    }
 }

@@ -4,20 +4,20 @@ mod foreign_keys;
 
 use super::expression::{Compiler, InSql, Names, RowScope, ScopeSource};
 use super::sql;
-use super::symbols::{Symbols, check_twice, number, table_shape, unknown};
+use super::symbols::{Symbols, check_twice, number, unknown};
 use crate::base::value::Name;
 use crate::language::ast::{self, CheckRule, EnumSyntax, Expression, File, Ident};
 use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
 use crate::model::expression::Expr;
-use crate::model::program::Outside;
+use crate::model::program::{Outside, Relation};
 use crate::model::sql::{Check, Column, DatabaseSchema, Default as ColumnDefault, EnumType, TableSchema, Unique};
 use foreign_keys::foreign_key;
 use std::rc::Rc;
 
 /// Declares the databases with their initial rows, and the outside parties.
 pub fn declare(file: &File, symbols: &mut Symbols, diagnostics: &mut Vec<Diagnostic>) {
-    for syntax in &file.databases {
-        let schema = database(syntax, symbols, diagnostics);
+    for (index, syntax) in file.databases.iter().enumerate() {
+        let schema = database(number(index), syntax, symbols, diagnostics);
         symbols.databases.push(schema);
     }
     for (index, database) in file.databases.iter().enumerate() {
@@ -26,27 +26,45 @@ pub fn declare(file: &File, symbols: &mut Symbols, diagnostics: &mut Vec<Diagnos
             schema.initial = initial;
         }
     }
-    for outside in &file.outsides {
-        let record = table(&outside.record, &[], symbols, diagnostics);
+    for (index, outside) in file.outsides.iter().enumerate() {
+        let record = table(
+            Relation::Outside(number(index)),
+            &outside.record,
+            &[],
+            symbols,
+            diagnostics,
+        );
         let takes = outside.takes;
         symbols.outsides.push(Outside { record, takes });
     }
 }
 
-fn database(database: &ast::DatabaseSyntax, symbols: &Symbols, diagnostics: &mut Vec<Diagnostic>) -> DatabaseSchema {
+fn database(
+    position: u16,
+    database: &ast::DatabaseSyntax,
+    symbols: &Symbols,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> DatabaseSchema {
     let names: Vec<&Ident> = database.tables.iter().map(|table| &table.name).collect();
     check_twice(NameKind::Table, &names, diagnostics);
+    let relation = |table| Relation::Table {
+        database: position,
+        table: number(table),
+    };
     let mut tables: Vec<TableSchema> = database
         .tables
         .iter()
-        .map(|one| table(one, &database.enums, symbols, diagnostics))
+        .enumerate()
+        .map(|(index, one)| table(relation(index), one, &database.enums, symbols, diagnostics))
         .collect();
     for index in &database.indexes {
         let found = tables
-            .iter_mut()
-            .find(|table| table.name.eq_ignore_ascii_case(&index.table.name.text));
+            .iter()
+            .position(|table| table.name.eq_ignore_ascii_case(&index.table.name.text));
         match (found, &index.unique) {
-            (Some(table), Some(unique)) => add_unique(unique, table, symbols, diagnostics),
+            (Some(table), Some(unique)) => {
+                add_unique(unique, relation(table), &mut tables[table], symbols, diagnostics)
+            }
             (Some(_), None) => {}
             (None, _) => {
                 let known = names.iter().map(|name| name.text.clone()).collect();
@@ -73,11 +91,12 @@ fn database(database: &ast::DatabaseSyntax, symbols: &Symbols, diagnostics: &mut
 /// A condition on the rows of a table.
 fn row_condition(
     condition: &Expression,
+    relation: Relation,
     schema: &TableSchema,
     symbols: &Symbols,
     diagnostics: &mut Vec<Diagnostic>,
 ) -> Expr {
-    let columns = table_shape(schema);
+    let columns = symbols.table_shape(relation, schema);
     let rows = RowScope {
         width: number(columns.len()),
         sources: vec![ScopeSource {
@@ -110,6 +129,7 @@ fn violation(rule: &CheckRule, table: &Name) -> Name {
 }
 
 fn table(
+    relation: Relation,
     table: &ast::TableSyntax,
     enums: &[EnumSyntax],
     symbols: &Symbols,
@@ -144,10 +164,10 @@ fn table(
         });
     }
     for unique in &table.uniques {
-        add_unique(unique, &mut schema, symbols, diagnostics);
+        add_unique(unique, relation, &mut schema, symbols, diagnostics);
     }
     for check in &table.checks {
-        let condition = row_condition(&check.condition, &schema, symbols, diagnostics);
+        let condition = row_condition(&check.condition, relation, &schema, symbols, diagnostics);
         let violation = violation(&check.rule, &schema.name);
         schema.checks.push(Check { violation, condition });
     }
@@ -167,6 +187,7 @@ fn enum_type(column: &ast::ColumnSyntax, enums: &[EnumSyntax]) -> Option<Rc<Enum
 
 fn add_unique(
     unique: &ast::TableUnique,
+    relation: Relation,
     schema: &mut TableSchema,
     symbols: &Symbols,
     diagnostics: &mut Vec<Diagnostic>,
@@ -196,7 +217,7 @@ fn add_unique(
     }
     let name = unique.name_in(&schema.name);
     let filter = unique.filter.as_ref();
-    let filter = filter.map(|filter| row_condition(filter, schema, symbols, diagnostics));
+    let filter = filter.map(|filter| row_condition(filter, relation, schema, symbols, diagnostics));
     schema.uniques.push(Unique {
         name: Name::from(name),
         columns,

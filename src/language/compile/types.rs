@@ -28,6 +28,10 @@ pub enum Type {
     Numeric,
     /// A text that is one of the labels of this type.
     Enum(Rc<EnumType>),
+    /// A text that is `json` or `jsonb`. It fits wherever a text does, so that stored scenarios keep loading.
+    Json,
+    /// A text that may be JSON: a quoted literal, or the field of a message.
+    UntypedText,
 }
 
 /// The fields of a row.
@@ -44,7 +48,7 @@ impl Type {
             Type::Nothing => "null",
             Type::Any => "unknown",
             Type::Int => "int",
-            Type::Text | Type::Enum(_) => "text",
+            Type::Text | Type::Enum(_) | Type::Json | Type::UntypedText => "text",
             Type::Bool => "boolean",
             Type::Time => "timestamptz",
             Type::Interval => "interval",
@@ -65,6 +69,15 @@ impl Type {
         }
     }
 
+    /// The type of a value, of the items of a list, or of the first field of its rows.
+    pub fn first_value(&self) -> &Type {
+        match self {
+            Type::List(items) => items.first_value(),
+            Type::Row(shape) => shape.first().map_or(&Type::Any, |(_, first)| first.first_value()),
+            other => other,
+        }
+    }
+
     pub fn is_number(&self) -> bool {
         matches!(self, Type::Int | Type::Numeric)
     }
@@ -77,7 +90,7 @@ impl Type {
     }
 
     pub fn is_text(&self) -> bool {
-        matches!(self, Type::Text | Type::Enum(_))
+        matches!(self, Type::Text | Type::Enum(_) | Type::Json | Type::UntypedText)
     }
 
     /// True for a received message, and for a type that is not known.
@@ -104,8 +117,17 @@ impl Type {
             (Type::List(a), Type::List(b)) => Type::list(a.join(b)),
             (Type::Row(a), Type::Row(b)) => join_shapes(a, b),
             (a, b) if a == b => a.clone(),
+            (Type::Json, Type::UntypedText) | (Type::UntypedText, Type::Json) => Type::Json,
             (a, b) if a.is_text() && b.is_text() => Type::Text,
             _ => Type::Any,
+        }
+    }
+
+    /// The type with which a value arrives in a message. A receiver cannot tell a text from JSON.
+    pub fn in_message(&self) -> &Type {
+        match self {
+            Type::Text => &Type::UntypedText,
+            other => other,
         }
     }
 
@@ -157,7 +179,7 @@ pub fn of_value(value: &Value) -> Type {
         Value::Null => Type::Nothing,
         Value::Bool(_) => Type::Bool,
         Value::Int(_) => Type::Int,
-        Value::Text(_) => Type::Text,
+        Value::Text(_) => Type::UntypedText,
         Value::Time(_) => Type::Time,
         Value::Interval(_) => Type::Interval,
         Value::Receipt { .. } => Type::Receipt,

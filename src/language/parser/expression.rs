@@ -7,7 +7,7 @@ mod types;
 
 pub use order::order_keys;
 pub use primary::text_or_variable;
-pub use types::type_name;
+pub use types::{TypeName, type_name};
 
 use super::{at_select, sub_select};
 use crate::base::value::Value;
@@ -257,6 +257,7 @@ fn cast_to_type(cursor: &mut Cursor<'_>, operand: Expression) -> Parsed<Expressi
     let (start, levels) = (operand.span, operand.levels + 1);
     let cast = match kind.is_array {
         true => ExpressionKind::ArrayCast(operand, kind.kind),
+        false if kind.is_json => ExpressionKind::JsonCast(operand),
         false => ExpressionKind::Cast(operand, kind.kind),
     };
     node(cursor, start, levels, cast)

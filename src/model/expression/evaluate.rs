@@ -11,14 +11,15 @@ mod cast;
 mod function;
 mod further_function;
 mod json;
-
+mod json_order;
 mod sql_function;
 
 pub(crate) use array::array_items;
 pub(crate) use cast::{cast, parse_interval, type_name};
 pub use function::aggregate;
+pub(crate) use json::{is_json, looks_like_json};
 
-use super::{ErrorClass, Expr, Failure, FurtherFunction, Operator, Scope};
+use super::{ErrorClass, Expr, Failure, FurtherFunction, Operator, Scope, SqlType};
 use crate::base::limits;
 use crate::base::value::{Name, Row, Value};
 use std::cmp::Ordering;
@@ -90,6 +91,7 @@ fn value_of(expr: &Expr, scope: &dyn Scope) -> Result<Value, Failure> {
             [row] => first_field(row),
             _ => return Err(several_rows()),
         },
+        Expr::Cast(of, SqlType::Timestamptz) if !is_quoted(of) => cast::to_instant(&evaluate(of, scope)?)?,
         Expr::Cast(of, kind) => cast(&evaluate(of, scope)?, *kind)?,
         Expr::Call(function, arguments) => match FurtherFunction::of(expr) {
             Some((further, arguments)) => further_function::call(further, arguments, scope)?,

@@ -16,7 +16,7 @@ pub(crate) enum FurtherFunction {
     JsonText,
     /// `jsonb_build_object(key, value, …)`.
     JsonObject,
-    /// `json || jsonb_build_object(…)`.
+    /// `json || json`.
     JsonMerge,
     /// `uuidv7()`, from a new uuid of the database.
     OrderedUuid,
@@ -24,10 +24,16 @@ pub(crate) enum FurtherFunction {
     Random,
     /// `:rows.id` in `any(…)`, from the rows and the name of the field.
     FieldOfEach,
+    /// Its argument, which is known to be JSON: `jsonb_build_object` nests it.
+    NestedJson,
+    /// JSON in one spelling for all equal values.
+    NormalJson,
+    /// A text that sorts as its JSON does.
+    JsonSortKey,
 }
 
 impl FurtherFunction {
-    const ALL: [FurtherFunction; 7] = {
+    const ALL: [FurtherFunction; 10] = {
         use FurtherFunction::*;
         [
             JsonPart,
@@ -37,6 +43,9 @@ impl FurtherFunction {
             OrderedUuid,
             Random,
             FieldOfEach,
+            NestedJson,
+            NormalJson,
+            JsonSortKey,
         ]
     };
 
@@ -45,9 +54,12 @@ impl FurtherFunction {
         Expr::Call(Function::JsonType, arguments)
     }
 
-    /// True for an expression that is JSON by its form. The type of any other says only that it is a text.
-    pub fn builds_json(expr: &Expr) -> bool {
-        matches!(Self::of(expr), Some((Self::JsonObject | Self::JsonMerge, _)))
+    /// The operand of a comparison as it is written, without the call that makes JSON comparable.
+    pub fn written_operand(expr: &Expr) -> &Expr {
+        match Self::of(expr) {
+            Some((Self::NormalJson | Self::JsonSortKey, [operand])) => operand,
+            _ => expr,
+        }
     }
 
     /// The function that an expression calls, and its arguments.

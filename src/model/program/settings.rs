@@ -33,8 +33,18 @@ pub struct Settings {
     /// Set only by a check that asks whether a result rests on the usual rule.
     pub(crate) other_rule: Option<OtherRule>,
     pub(crate) allowed_differences: Vec<AllowedDifference>,
+    pub(crate) json_columns: Vec<JsonColumn>,
     /// By the number of the database; see [`super::id_series`].
     pub(crate) id_series: Vec<u16>,
+}
+
+/// A column of the type `json` or `jsonb`. Its schema says only that it is a text.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct JsonColumn {
+    pub relation: Relation,
+    pub column: usize,
+    /// Of its declaration.
+    pub line: u32,
 }
 
 /// A place behind `allow differences in`. It raises no doubt; promises about it still count.

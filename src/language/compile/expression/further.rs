@@ -1,7 +1,7 @@
 //! Calls that work in SQL and outside of it: JSON, generated values. Also the field of all rows of a list.
 
 use super::super::types::Type;
-use super::{Compiler, Names, Typed, typed};
+use super::{Compiler, Names, Typed, json, typed};
 use crate::base::value::Value;
 use crate::language::ast::{Expression, ExpressionKind, Ident};
 use crate::language::diagnostics::Problem;
@@ -63,8 +63,11 @@ impl Compiler<'_> {
             (FurtherCall::JsonOperator(_), _) => self.argument_count(name, 2, count),
             (FurtherCall::JsonObject, _) if count % 2 == 1 => self.argument_count(name, count + 1, count),
             (FurtherCall::JsonObject, _) => {
-                let values = arguments.iter().map(|argument| self.any(argument).expr).collect();
-                typed(FurtherFunction::JsonObject.call(values), Type::Text)
+                let values = arguments
+                    .iter()
+                    .map(|argument| json::field_value(self.any(argument)))
+                    .collect();
+                typed(FurtherFunction::JsonObject.call(values), Type::Json)
             }
             // A promise must give the same result each time it is asked.
             (FurtherCall::Generated(_), _) if matches!(self.names, Names::Promise(_)) => return None,
@@ -85,7 +88,12 @@ impl Compiler<'_> {
                 },
             );
         }
-        typed(function.call(vec![document, expr]), Type::Text)
+        let result = if function == FurtherFunction::JsonPart {
+            Type::Json
+        } else {
+            Type::Text
+        };
+        typed(function.call(vec![document, expr]), result)
     }
 
     /// In SQL the database's counter of uuids gives the value, and elsewhere a counter of `fresh`.

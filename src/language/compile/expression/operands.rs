@@ -2,18 +2,30 @@
 
 use super::super::operators::{self};
 use super::super::types::Type;
-use super::{Compiler, Typed, typed};
+use super::{Compiler, Typed, json, typed};
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, ExpressionKind};
 use crate::language::diagnostics::{Problem, Span};
-use crate::model::expression::{Expr, Function, FurtherFunction, Operator, SqlType};
+use crate::model::expression::{Expr, Function, Operator, SqlType};
 use crate::model::sql::EnumType;
 use std::rc::Rc;
 
-/// A sort key: values of an enum have the order of their type.
+/// A sort key: JSON and the values of an enum have the order of their type.
 pub fn in_order_of(key: Typed) -> Expr {
+    if key.kind == Type::Json {
+        return json::sort_key(key.expr);
+    }
     let kind = key.kind.enum_type().cloned();
     in_enum_order(key.expr, kind.as_ref())
+}
+
+fn in_common_order(left: &Typed, right: &Typed) -> (Expr, Expr) {
+    let operands = [left.expr.clone(), right.expr.clone()];
+    if json::are_json(left, right) {
+        return operands.map(json::sort_key).into();
+    }
+    let kind = left.kind.enum_type().or(right.kind.enum_type());
+    operands.map(|operand| in_enum_order(operand, kind)).into()
 }
 
 fn in_enum_order(value: Expr, kind: Option<&Rc<EnumType>>) -> Expr {
@@ -87,12 +99,13 @@ impl Compiler<'_> {
             };
             return self.report(span, problem);
         };
-        if operators::is_comparison(operator) && !matches!(operator, Operator::Equal | Operator::NotEqual) {
-            let kind = a.kind.enum_type().or(b.kind.enum_type());
-            (a.expr, b.expr) = (in_enum_order(a.expr, kind), in_enum_order(b.expr, kind));
+        if operator == Operator::Concatenate {
+            return json::concatenation(a, b);
         }
-        if operator == Operator::Concatenate && [&a.expr, &b.expr].into_iter().any(FurtherFunction::builds_json) {
-            return typed(FurtherFunction::JsonMerge.call(vec![a.expr, b.expr]), kind);
+        if matches!(operator, Operator::Equal | Operator::NotEqual) {
+            json::normalise_all(&mut a, std::slice::from_mut(&mut b));
+        } else if operators::is_comparison(operator) {
+            (a.expr, b.expr) = in_common_order(&a, &b);
         }
         typed(Expr::Binary(operator, Box::new(a.expr), Box::new(b.expr)), kind)
     }
@@ -188,6 +201,7 @@ impl Compiler<'_> {
                 return self.report(span, problem);
             }
         }
+        json::normalise_all(&mut value, &mut items);
         let items = items.into_iter().map(|item| item.expr).collect();
         typed(Expr::InList(Box::new(value.expr), items), Type::Bool)
     }
@@ -211,7 +225,7 @@ impl Compiler<'_> {
         let place = list.span;
         let list = self.field_of_each(list).unwrap_or_else(|| self.any(list));
         // In SQL an array is a text.
-        let is_array = self.sql.is_some() && list.kind == Type::Text;
+        let is_array = self.sql.is_some() && list.kind.is_text();
         if !is_array && !matches!(list.kind, Type::List(_) | Type::Any | Type::Nothing) {
             let problem = Problem::WrongType {
                 wanted: "list",
@@ -219,7 +233,7 @@ impl Compiler<'_> {
             };
             return self.report(place, problem);
         }
-        typed(Expr::InValue(Box::new(item.expr), Box::new(list.expr)), Type::Bool)
+        json::membership(item, list)
     }
 
     pub(super) fn cast(&mut self, operand: &Expression, kind: SqlType, span: Span) -> Typed {

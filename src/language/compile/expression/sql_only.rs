@@ -3,7 +3,7 @@
 use super::super::operators;
 use super::super::signatures::{self, Kind, Signature};
 use super::super::types::Type;
-use super::{Compiler, Typed, typed};
+use super::{Compiler, Typed, in_order_of, json, typed};
 use crate::base::limits;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, Ident};
@@ -45,7 +45,7 @@ impl Compiler<'_> {
             .arguments
             .iter()
             .chain(signature.arguments.last().into_iter().cycle());
-        let (exprs, common) = match signature.result {
+        let (mut exprs, common) = match signature.result {
             Kind::Common => self.coalesce(arguments),
             _ => {
                 let exprs = arguments
@@ -55,6 +55,9 @@ impl Compiler<'_> {
                 (exprs.collect(), Type::Any)
             }
         };
+        if signature.function == Function::NullIf && common == Type::Json {
+            exprs.iter_mut().for_each(json::normalise);
+        }
         let result = match signature.result {
             Kind::Common => common,
             other => other.wanted(),
@@ -149,9 +152,9 @@ impl Compiler<'_> {
                 Problem::NotInSql("row_number() outside the items of a select".to_owned()),
             );
         };
-        let partition_by = partition_by.iter().map(|key| self.any(key).expr).collect();
+        let partition_by = partition_by.iter().map(|key| in_order_of(self.any(key))).collect();
         let order_by = order_by.iter().map(|(key, descending)| OrderBy {
-            expr: self.any(key).expr,
+            expr: in_order_of(self.any(key)),
             descending: *descending,
         });
         let window = Window {

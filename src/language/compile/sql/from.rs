@@ -1,7 +1,7 @@
 //! `from`, `using` and joins: the scope of columns, and the compiled parts.
 
-use super::super::expression::{Compiler, RowScope, ScopeSource};
-use super::super::symbols::{number, table_shape};
+use super::super::expression::{Compiler, RowScope, ScopeSource, shape_of};
+use super::super::symbols::number;
 use super::super::types::Type;
 use crate::base::value::Name;
 use crate::language::ast::{FromItem, FromRows, Ident};
@@ -83,7 +83,7 @@ impl Compiler<'_> {
     ) -> Option<FromParts> {
         let mut from = FromParts::default();
         if let Some((table, name)) = changed {
-            let columns = self.schema(database, table).map_or_else(Vec::new, table_shape);
+            let columns = shape_of(self.symbols, database, table);
             from.add(RowSource::Table(table), name.text.clone(), columns, false);
         }
         for item in items {
@@ -118,7 +118,7 @@ impl Compiler<'_> {
             return Some((rows, shape));
         }
         let index = self.own_table(database, table)?;
-        let columns = self.schema(database, index).map_or_else(Vec::new, table_shape);
+        let columns = shape_of(self.symbols, database, index);
         Some((RowSource::Table(index), columns))
     }
 

@@ -1,6 +1,6 @@
 //! Selects, as statements and as subqueries.
 
-use super::super::expression::{Aggregates, Compiler, ScopeSource, Typed, in_order_of, typed};
+use super::super::expression::{Aggregates, Compiler, ScopeSource, Typed, in_order_of, json, typed};
 use super::super::operators;
 use super::super::signatures::{self, Callee};
 use super::super::symbols::unknown;
@@ -257,9 +257,12 @@ impl Compiler<'_> {
             return self.row_in_select(fields, select, span);
         }
         let mut value = self.any(item);
-        let Some((select, shape)) = self.sub_select(select, span) else {
+        let Some((mut select, shape)) = self.sub_select(select, span) else {
             return typed(Expr::Literal(crate::base::value::Value::Null), Type::Any);
         };
+        if let [(_, kind)] = &*shape {
+            json::normalise_with_column(&mut value, Rc::make_mut(&mut select), 0, kind);
+        }
         match self.fits_column(&mut value, item.span, &shape, span) {
             Ok(()) => typed(Expr::InSelect(Box::new(value.expr), select), Type::Bool),
             Err(problem) => self.report(span, problem),
@@ -289,15 +292,16 @@ impl Compiler<'_> {
     /// `(a, b) in (select c, d …)`.
     fn row_in_select(&mut self, fields: &[Expression], select: &ast::SelectSyntax, span: Span) -> Typed {
         let mut values: Vec<Typed> = fields.iter().map(|field| self.any(field)).collect();
-        let Some((select, shape)) = self.sub_select(select, span) else {
+        let Some((mut select, shape)) = self.sub_select(select, span) else {
             return typed(Expr::Literal(crate::base::value::Value::Null), Type::Any);
         };
         if shape.len() != values.len() {
             let (columns, values) = (fields.len(), shape.len());
             return self.report(span, Problem::ValueCount { columns, values });
         }
-        for ((value, field), (_, kind)) in values.iter_mut().zip(fields).zip(shape.iter()) {
-            self.adapt(value, kind, field.span);
+        for (column, (value, (_, kind))) in values.iter_mut().zip(shape.iter()).enumerate() {
+            self.adapt(value, kind, fields[column].span);
+            json::normalise_with_column(value, Rc::make_mut(&mut select), column, kind);
         }
         let fields = Expr::Tuple(values.into_iter().map(|value| value.expr).collect());
         typed(Expr::InSelect(Box::new(fields), select), Type::Bool)
@@ -326,7 +330,9 @@ pub(super) fn item_name(item: &Expression) -> Name {
     match &*item.node {
         ExpressionKind::Name(path) => path.last().map_or_else(unnamed, |last| last.text.clone()),
         ExpressionKind::FieldOf(_, field) => field.text.clone(),
-        ExpressionKind::Cast(inner, _) | ExpressionKind::ArrayCast(inner, _) => item_name(inner),
+        ExpressionKind::Cast(inner, _) | ExpressionKind::JsonCast(inner) | ExpressionKind::ArrayCast(inner, _) => {
+            item_name(inner)
+        }
         ExpressionKind::CountAll => Name::from("count"),
         ExpressionKind::Call(name, _) => match signatures::function(&name.text) {
             Some(Callee::Aggregate(Aggregate::Count)) => Name::from("count"),

@@ -45,9 +45,7 @@ impl Compiler<'_> {
 
 /// The type of a value, of the items of a list, or of the first field of its rows. Text if it is not known.
 fn item_type(kind: &Type) -> SqlType {
-    match kind {
-        Type::List(items) => item_type(items),
-        Type::Row(shape) => shape.first().map_or(SqlType::Text, |(_, first)| item_type(first)),
+    match kind.first_value() {
         Type::Int => SqlType::BigInt,
         Type::Numeric => SqlType::Numeric,
         Type::Bool => SqlType::Boolean,

@@ -14,6 +14,8 @@ pub struct TypeName {
     pub kind: SqlType,
     /// `text[]`.
     pub is_array: bool,
+    /// `json` or `jsonb`, but no array of them.
+    pub is_json: bool,
     /// A name that is no type of PostgreSQL.
     pub enum_type: Option<Ident>,
     pub limit: Option<TypeLimit>,
@@ -121,12 +123,13 @@ const FOREIGN_TYPES: [&str; 14] = [
 
 /// Type of a cast or a column.
 pub fn type_name(cursor: &mut Cursor<'_>) -> Parsed<TypeName> {
-    let (mut limit, mut enum_type) = (None, None);
+    let (mut limit, mut enum_type, mut is_json) = (None, None, false);
     let kind = if let Some((_, kind)) = TYPES.iter().find(|(words, _)| cursor.eat(words)) {
         cursor.skip_type_parentheses();
         *kind
     } else if let Some((name, kind)) = OTHER_TYPES.iter().find(|(words, _)| cursor.sql_words(words)) {
         match *name {
+            "json" | "jsonb" => is_json = true,
             "smallint" | "int2" => limit = Some(TypeLimit::SmallInt),
             "varchar" | "character varying" | "character" | "char" => {
                 let characters = cursor.peek_second().map(|token| token.kind.clone());
@@ -153,6 +156,7 @@ pub fn type_name(cursor: &mut Cursor<'_>) -> Parsed<TypeName> {
     Ok(TypeName {
         kind,
         is_array,
+        is_json: is_json && !is_array,
         enum_type,
         limit,
     })

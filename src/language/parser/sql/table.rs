@@ -10,7 +10,7 @@ use crate::language::ast::{
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::{COMPUTED_COLUMN, Diagnostic, TokenClass};
 use crate::language::lexer::TokenKind;
-use crate::language::parser::expression::{expression, type_name};
+use crate::language::parser::expression::{TypeName, expression, type_name};
 use crate::language::parser::once;
 use crate::language::parser::sql_names::{columns, qualified};
 use crate::language::parser::unsupported::refused;
@@ -211,21 +211,19 @@ fn check(cursor: &mut Cursor<'_>, table: &mut TableSyntax, name: Option<Ident>, 
 
 fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
     let name = cursor.name_as(TokenClass::Column)?;
-    let (mut enum_type, mut is_array) = (None, false);
-    let (kind, mut serial) = if cursor.eat("serial") || cursor.sql_words("smallserial") {
-        (SqlType::Int, true)
+    let mut column = ColumnSyntax::new(name.clone());
+    if cursor.eat("serial") || cursor.sql_words("smallserial") {
+        column.serial = true;
     } else if cursor.eat("bigserial") {
-        (SqlType::BigInt, true)
+        (column.kind, column.serial) = (SqlType::BigInt, true);
     } else {
         let kind = type_name(cursor)?;
         if let Some(limit) = kind.limit {
             table.checks.push(limit.check(cursor, &name)?);
         }
-        is_array = kind.is_array;
-        enum_type = kind.enum_type.filter(|_| !kind.is_array);
-        (if kind.is_array { SqlType::Text } else { kind.kind }, false)
-    };
-    let mut not_null = serial;
+        column.set_type(kind);
+    }
+    column.not_null = column.serial;
     let mut default = None;
     loop {
         let constraint = constraint_name(cursor)?;
@@ -240,13 +238,13 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
         } else if cursor.eat("unique") {
             table.uniques.push(unique(false));
         } else if cursor.eat("not null") {
-            not_null = true;
+            column.not_null = true;
         } else if cursor.eat("default") {
             once("default", &mut default, cursor, expression)?;
         } else if cursor.sql_eat("check") {
             check(cursor, table, constraint, Some(&name))?;
         } else if identity(cursor) {
-            (serial, not_null) = (true, true);
+            (column.serial, column.not_null) = (true, true);
         } else if cursor.at_word("generated") {
             return Err(refused(cursor, COMPUTED_COLUMN));
         } else if cursor.sql_eat("references") {
@@ -257,16 +255,7 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
             break;
         }
     }
-    let mut column = ColumnSyntax {
-        is_array,
-        name,
-        kind,
-        enum_type,
-        serial,
-        not_null,
-        default: None,
-    };
-    if !serial {
+    if !column.serial {
         column.set_default(default);
     }
     table.columns.push(column);
@@ -283,6 +272,25 @@ pub(super) fn identity(cursor: &mut Cursor<'_>) -> bool {
 }
 
 impl ColumnSyntax {
+    fn new(name: Ident) -> ColumnSyntax {
+        ColumnSyntax {
+            is_array: false,
+            is_json: false,
+            name,
+            kind: SqlType::Int,
+            enum_type: None,
+            serial: false,
+            not_null: false,
+            default: None,
+        }
+    }
+
+    pub(super) fn set_type(&mut self, written: TypeName) {
+        (self.is_array, self.is_json) = (written.is_array, written.is_json);
+        self.kind = if written.is_array { SqlType::Text } else { written.kind };
+        self.enum_type = written.enum_type.filter(|_| !written.is_array);
+    }
+
     /// A default from a sequence makes a serial column.
     pub(super) fn set_default(&mut self, default: Option<Expression>) {
         let called = default.as_ref().map(|value| &*value.node);

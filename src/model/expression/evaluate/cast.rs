@@ -1,7 +1,7 @@
 //! Casts (`x::int`), types of quoted literals, type names in messages.
 
 use super::error;
-use crate::base::value::{Millis, Value};
+use crate::base::value::{Duration, Millis, Value};
 use crate::model::expression::{Failure, SqlType};
 
 /// PostgreSQL's name of a value's type. All numbers are called integer.
@@ -72,6 +72,18 @@ pub(crate) fn cast(value: &Value, kind: SqlType) -> Result<Value, Failure> {
     }
 }
 
+/// A cast to `timestamptz` that also reads an instant which the run has written into a text or into JSON.
+pub(super) fn to_instant(value: &Value) -> Result<Value, Failure> {
+    if let Value::Text(text) = value
+        && let written = text.trim_matches('"')
+        && let Some(time) = parse_interval(written)
+        && Duration(time).to_string() == written
+    {
+        return Ok(Value::Time(time));
+    }
+    cast(value, SqlType::Timestamptz)
+}
+
 /// Converts a quoted literal to the type of the other operand.
 pub(super) fn literal_like(literal: Value, other: &Value) -> Result<Value, Failure> {
     let kind = match other {
@@ -95,7 +107,7 @@ fn parse(text: &str, kind: SqlType) -> Result<Value, Failure> {
         SqlType::Interval => parse_interval(trimmed).map(Value::Interval),
         // Thousandths of a number are milliseconds of that many seconds.
         SqlType::Numeric => scaled(trimmed, 1000).map(Value::Numeric),
-        // Virtual time has no calendar, so no text is an instant.
+        // Virtual time has no calendar, so no date is an instant.
         SqlType::Timestamptz => None,
     };
     read.ok_or_else(|| invalid(text, kind))

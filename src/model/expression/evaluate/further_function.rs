@@ -1,7 +1,7 @@
 //! Evaluation of each [`FurtherFunction`].
 
 use super::arguments::{no_function, values_of};
-use super::{array, field, json};
+use super::{array, field, json, json_order};
 use crate::base::value::{Name, Value};
 use crate::model::expression::{Expr, Failure, FurtherFunction, Scope};
 use md5::{Digest, Md5};
@@ -14,7 +14,10 @@ pub(super) fn call(function: FurtherFunction, arguments: &[Expr], scope: &dyn Sc
         _ if values.contains(&Value::Null) => Ok(Value::Null),
         (FurtherFunction::JsonPart, [document, key]) => json::part(document, key),
         (FurtherFunction::JsonText, [document, key]) => json::part_as_text(document, key),
-        (FurtherFunction::JsonMerge, [left, right]) => Ok(json::merged(left, right)),
+        (FurtherFunction::JsonMerge, [left, right]) => json::merged(left, right),
+        (FurtherFunction::NestedJson, [document]) => Ok(document.clone()),
+        (FurtherFunction::NormalJson, [document]) => Ok(json_order::normal(document)),
+        (FurtherFunction::JsonSortKey, [document]) => Ok(json_order::sort_key(document)),
         (FurtherFunction::OrderedUuid, [Value::Text(uuid)]) => Ok(Value::text(uuid.replacen("-4", "-7", 1))),
         (FurtherFunction::Random, [Value::Text(seed)]) => Ok(fraction(seed)),
         (FurtherFunction::FieldOfEach, [Value::List(rows), Value::Text(name)]) => field_of_each(rows, name),

@@ -1,6 +1,6 @@
-//! JSON, which is stored as a text. It is parsed only when a part of it is asked for, and written as PostgreSQL writes `jsonb`.
+//! JSON, which is stored as a text. It is parsed only when an operator reads it, and written as PostgreSQL writes `jsonb`.
 
-use super::{error, type_name};
+use super::{arithmetic, error, type_name};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
 use crate::model::expression::{Expr, Failure, FurtherFunction};
@@ -45,7 +45,7 @@ fn find(document: &Value, key: &Value) -> Result<Option<Json>, Failure> {
     })
 }
 
-fn parsed(text: &str) -> Result<Json, Failure> {
+pub(super) fn parsed(text: &str) -> Result<Json, Failure> {
     serde_json::from_str(text).map_err(|_| error("invalid input syntax for type json"))
 }
 
@@ -57,8 +57,8 @@ pub(super) fn object(arguments: &[Expr], values: &[Value]) -> Result<Value, Fail
             return Err(error("key must not be null"));
         }
         let value = match (FurtherFunction::of(&exprs[1]), &pair[1]) {
-            (Some((FurtherFunction::JsonPart, _)), Value::Text(text)) => parsed(text)?,
-            (_, Value::Text(text)) if matches!(exprs[1], Expr::Literal(_)) => Json::from(&**text),
+            (Some((FurtherFunction::NestedJson, _)), Value::Text(text)) if let Ok(json) = parsed(text) => json,
+            (_, Value::Text(text)) if matches!(exprs[1], Expr::Literal(_) | Expr::Cast(..)) => Json::from(&**text),
             (_, other) => converted(other),
         };
         fields.insert(pair[0].to_string(), value);
@@ -66,22 +66,44 @@ pub(super) fn object(arguments: &[Expr], values: &[Value]) -> Result<Value, Fail
     Ok(Value::text(written(&Json::Object(fields))))
 }
 
-/// `left || right`. Of two objects, the right one's fields win; an array gains an item. Anything else is joined as text.
-pub(super) fn merged(left: &Value, right: &Value) -> Value {
-    let merged = match (converted(left), converted(right)) {
-        (Json::Object(mut fields), Json::Object(further)) => {
+/// `left || right`. Of two objects, the right one's fields win; all other JSON becomes one array. A placeholder is joined as text.
+pub(super) fn merged(left: &Value, right: &Value) -> Result<Value, Failure> {
+    let merged = match (operand(left), operand(right)) {
+        (Some(Json::Object(mut fields)), Some(Json::Object(further))) => {
             fields.extend(further);
             Json::Object(fields)
         }
-        (Json::Array(items), Json::Array(further)) => Json::Array([items, further].concat()),
-        (Json::Array(items), last @ Json::Object(_)) => Json::Array([items, vec![last]].concat()),
-        (first @ Json::Object(_), Json::Array(items)) => Json::Array([vec![first], items].concat()),
-        _ => return Value::text(format!("{left}{right}")),
+        (Some(first), Some(last)) => Json::Array([first, last].into_iter().flat_map(items).collect()),
+        _ => return arithmetic::concatenate(left, right),
     };
-    Value::text(written(&merged))
+    Ok(Value::text(written(&merged)))
 }
 
-/// No type tells JSON from another text, so a text that is an object or an array counts as JSON.
+fn operand(value: &Value) -> Option<Json> {
+    match value {
+        Value::Text(text) => parsed(text).ok(),
+        Value::Row(_) | Value::List(_) => Some(converted(value)),
+        _ => None,
+    }
+}
+
+fn items(json: Json) -> Vec<Json> {
+    match json {
+        Json::Array(items) => items,
+        single => vec![single],
+    }
+}
+
+pub(crate) fn is_json(text: &str) -> bool {
+    serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok()
+}
+
+/// True for a text that begins like an object or an array, unlike a placeholder such as `'x'`.
+pub(crate) fn looks_like_json(text: &str) -> bool {
+    text.trim_start().starts_with(['{', '['])
+}
+
+/// For a value whose type is not known: a text that is an object or an array counts as JSON.
 fn converted(value: &Value) -> Json {
     match value {
         Value::Null => Json::Null,
@@ -99,18 +121,23 @@ fn converted(value: &Value) -> Json {
     }
 }
 
-/// `jsonb` has a space behind each comma and colon, and the shorter keys first.
-fn written(json: &Json) -> String {
+/// `jsonb` has a space behind each comma and colon.
+pub(super) fn written(json: &Json) -> String {
     match json {
         Json::Array(items) => format!("[{}]", Vec::from_iter(items.iter().map(written)).join(", ")),
         Json::Object(fields) => {
-            let mut sorted = Vec::from_iter(fields);
-            sorted.sort_shared_by_key(|(name, _)| (name.len(), name.as_str()));
-            let pairs = sorted
+            let pairs = in_stored_order(fields)
                 .into_iter()
                 .map(|(name, value)| format!("{}: {}", Json::from(name.as_str()), written(value)));
             format!("{{{}}}", Vec::from_iter(pairs).join(", "))
         }
         scalar => scalar.to_string(),
     }
+}
+
+/// `jsonb` has the shorter keys first.
+pub(super) fn in_stored_order(fields: &serde_json::Map<String, Json>) -> Vec<(&String, &Json)> {
+    let mut sorted = Vec::from_iter(fields);
+    sorted.sort_shared_by_key(|(name, _)| (name.len(), name.as_str()));
+    sorted
 }
