@@ -128,8 +128,9 @@ fn check(text: &str) -> CheckedText {
 /// Parses a text, as far as it can be read.
 fn read(text: &str) -> (ast::File, Vec<Diagnostic>, parser::Unread) {
     let mut diagnostics = Vec::new();
-    let lines = lines::tree(text, &mut diagnostics);
+    let (lines, skipped) = lines::tree_and_skipped(text, &mut diagnostics);
     let mut parser = parser::Parser::default();
+    parser.unread.add_tokens(&skipped);
     let file = parser.file(&lines);
     diagnostics.append(&mut parser.diagnostics);
     (file, diagnostics, parser.unread)

@@ -40,4 +40,5 @@ assumed-setting = { $name ->
 }
 product-compared = mit dem echten Server verglichen
 product-documented = laut Dokumentation
+unlogged-ignored = `unlogged` hat keine Wirkung: Die Tabelle { $table } behält hier ihre Zeilen, während PostgreSQL sie nach einem Absturz der Datenbank leert.
 outside-check-ignored = `check` und die Grenzen der Typen wirken beim externen System { $party } nicht: Es nimmt jeden Wert an. Mit der Störung `refuse` scheitert ein Aufruf.

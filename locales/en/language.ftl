@@ -54,7 +54,7 @@ problem-bad-literal = '{ $text }' is no { $wanted }.
 problem-date = '{ $text }' is no time of a run, which has no dates. `to_timestamp(0)` is its start, and `to_timestamp(-1)` lies before everything in it.
 # Arguments: $found, $name
 problem-no-fields = `{ $name }` is of type { $found } and has no fields.
-problem-list-in-parentheses = `in (…)` takes single values, and this is a list. In SQL write `= any(:list)`, elsewhere `in list`.
+problem-list-in-parentheses = `in (…)` takes single values, or one list alone. Join several conditions with `or`.
 problem-no-condition = A condition is true or false, and this is a number. Compare it, as in `n > 0`.
 # Arguments: $found, $wanted
 problem-wrong-type = Expected a value of type { $wanted }, found { $found }.
@@ -137,7 +137,7 @@ mistake-unit = A time needs a unit, such as `{ $wanted }`. The units are `ms`, `
 mistake-whole-number = Only whole numbers are possible here. Count cents instead of euros, for example. For a chance, write `random() * 100 < 50`.
 mistake-division = There is no `{ $operator }` outside SQL.
 mistake-comment = A comment begins with `--`.
-mistake-continue = `continue` begins the next round of a `for` or `repeat`, but this line is in neither. `done` ends the whole pass; to ignore an error, write `ignored = true`.
+mistake-continue = `continue` begins the next round of a `for` or `repeat`, but this line is in neither. `done` ends the whole pass; to ignore an error, leave its `on` block empty.
 mistake-while = There is no `while`. Write `repeat`, and leave it with `break`.
 mistake-braces = A block has no braces. Its lines are indented.
 mistake-print = Nothing is printed. The log shows every step.
@@ -155,7 +155,8 @@ mistake-needs-step = A crash happens at a step, as in `{ $step }`. At a time, wr
 # Arguments: $construct, $wanted
 mistake-no-sql-for = Crashpoint's SQL has no `{ $construct }`. Write `{ $wanted }`.
 mistake-no-sql-clause = Crashpoint's SQL has no `{ $construct }`. Leave it out.
-mistake-routine = Crashpoint's SQL has no `{ $construct }`. Write its statements in the service, between `begin` and `commit`, at the place where they would run.
+mistake-routine = Crashpoint's SQL has no `{ $construct }`. Write its statements in the service, between `begin` and `commit`, at the place where they would run. `crashpoint import` reads the rest of such a script.
+mistake-do-block = Crashpoint's SQL has no `{ $construct }`. Write its statements in the service or, if they make or change tables, below `database`. `crashpoint import` reads the rest of such a script.
 mistake-no-json = Crashpoint's SQL has no `{ $construct }`. For JSON it has `->`, `->>` and `jsonb_build_object`.
 # Arguments: $found, $wanted
 mistake-not-postgres = `{ $found }` is not PostgreSQL. Write `{ $wanted }`.
@@ -171,7 +172,7 @@ mistake-other-database = `{ $found }` is not simulated: every `database` behaves
 mistake-foreign-table = Table `{ $table }` is in database `{ $database }`, and the rest of this statement uses another one. Move the table there, or use one statement for each database.
 # Arguments: $found, $wanted
 mistake-other-broker = `{ $found }` is not simulated. Leave it out and write the rules yourself, as in `{ $wanted }`.
-mistake-ignored-error = There is no `{ $found }`. After an `on` block the next statement runs: to ignore the error, write `ignored = true`. To skip statements, put them into one `try`.
+mistake-ignored-error = There is no `{ $found }`. After an `on` block the next statement runs: to ignore the error, leave the block empty. To skip statements, put them into one `try`.
 mistake-retry = There is no `{ $found }`. Write `repeat 3 times`, and in it a `try` that ends with `break`.
 mistake-form = This line is written as `{ $form }`.
 mistake-other-notation = This is a diagram in another notation. A program begins with `scenario` and an id. `crashpoint import` turns a sequence diagram into one.
@@ -234,4 +235,4 @@ name-product = product
 name-party = name
 name-constraint = index or constraint
 mistake-computed-column = Crashpoint's SQL has no computed columns. Leave the clause out; if the column is read, set it in each insert and update.
-mistake-notifying-trigger = This trigger only notifies, and Crashpoint has no `listen`. Leave it out with its function, and let the listener poll.
+mistake-notifying-trigger = This trigger only notifies, and Crashpoint has no `listen`. Leave it out with its function, and let the listener poll. `crashpoint import` reads the rest of such a script.

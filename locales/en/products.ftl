@@ -46,4 +46,5 @@ assumed-setting = { $name ->
 }
 product-compared = compared with the real server
 product-documented = from the documentation
+unlogged-ignored = `unlogged` has no effect: the table { $table } keeps its rows here, while PostgreSQL empties it after a crash of the database.
 outside-check-ignored = `check` and the limits of types have no effect on the outside party { $party }: it accepts every value. The fault `refuse` makes a call fail.

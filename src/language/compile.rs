@@ -62,6 +62,7 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     settings.allowed_differences = promise::allowed_differences(file, &symbols, diagnostics);
     settings.id_series = id_series::assign(&symbols.databases, &services);
     settings.json_columns = symbols.json_columns;
+    settings.unlogged_tables = tables::unlogged(file);
     find_transaction_ids(&mut symbols.databases, &services);
     let variables = services.iter().enumerate();
     let variables = variables.map(|(index, service)| variables_of(service, index, &symbols.inferred));

@@ -203,6 +203,20 @@ impl<'t> Cursor<'t> {
         }
     }
 
+    /// Skips the tokens up to the next comma outside of brackets, or to the end of the statement.
+    pub fn skip_list_item(&mut self) {
+        let mut open = 0;
+        while let Some(token) = self.peek() {
+            match token.text {
+                "(" | "[" => open += 1,
+                ")" | "]" => open -= 1,
+                "," | ";" if open <= 0 => return,
+                _ => {}
+            }
+            self.advance();
+        }
+    }
+
     /// Consumes a symbol that only SQL has here. An error message does not list it.
     pub fn sql_symbol(&mut self, symbol: &'static str) -> bool {
         self.sql && self.peek().is_some_and(|token| token.is_symbol(symbol)) && self.symbol(symbol)

@@ -386,3 +386,6 @@ impl Problem {
 /// Constructs of [`Mistake::NoSqlClause`] that have a sentence of their own.
 pub(crate) const COMPUTED_COLUMN: &str = "generated always as (…) stored";
 pub(crate) const NOTIFYING_TRIGGER: &str = "create trigger";
+
+/// The construct of a [`Mistake::Routine`] that is no function and no trigger.
+pub(crate) const DO_BLOCK: &str = "do $$ … $$";

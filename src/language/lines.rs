@@ -61,6 +61,11 @@ impl<'t> SourceLine<'t> {
 
 /// Builds the line tree and reports invalid tokens.
 pub fn tree<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> Vec<SourceLine<'t>> {
+    tree_and_skipped(text, diagnostics).0
+}
+
+/// As [`tree`], with the tokens of the skipped routines that may declare something.
+pub fn tree_and_skipped<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> (Vec<SourceLine<'t>>, Vec<Token<'t>>) {
     // Some editors start a file with a byte-order mark.
     let texts = Vec::from_iter(text.strip_prefix('\u{feff}').unwrap_or(text).split('\n'));
     let mut flat = Vec::new();
@@ -80,7 +85,8 @@ pub fn tree<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> Vec<SourceL
             broken: false,
         }));
     }
-    let mut flat = continuation::joined(routines::without(text, flat, diagnostics));
+    let (flat, skipped) = routines::without(text, flat, diagnostics);
+    let mut flat = continuation::joined(flat);
     for line in &mut flat {
         let parts = line.tokens.chunk_by(|one, next| one.span.line == next.span.line);
         let errors = Vec::from_iter(parts.filter_map(|part| part.iter().find_map(Token::diagnostic)));
@@ -96,7 +102,7 @@ pub fn tree<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> Vec<SourceL
     {
         first.ragged = true;
     }
-    roots
+    (roots, skipped)
 }
 
 /// Tokens of a line that can begin inside a `/* … */` of the lines above.

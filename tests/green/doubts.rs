@@ -238,8 +238,8 @@ fn spellings_that_mean_something_else_are_named_with_their_cure() {
     ] {
         assert_eq!(kinds(&working(work)), [""; 0], "{work}");
     }
-    let refused = command(&["run"], &working("select id from items where id in (:rows)"));
-    assert!(refused.1.contains("write `= any(:list)`"), "{refused:?}");
+    let refused = command(&["run"], &working("select id from items where id in (:rows, 1)"));
+    assert!(refused.1.contains("or one list alone"), "{refused:?}");
 }
 
 #[test]

@@ -122,7 +122,12 @@ pub fn product_remarks(scenario: &Scenario, length: Millis, language: Language) 
     remarks.extend(chosen_length(scenario, language));
     let checks = ignored_checks(scenario, language).into_iter();
     let assumed = assumed_settings(scenario, length, language);
-    remarks.extend(checks.chain(assumed).map(|(_, sentence)| sentence));
+    remarks.extend(
+        checks
+            .chain(unlogged_tables(scenario, language))
+            .chain(assumed)
+            .map(|(_, sentence)| sentence),
+    );
     remarks
 }
 
@@ -142,6 +147,14 @@ pub fn ignored_checks(scenario: &Scenario, language: Language) -> Vec<(u16, Stri
     let checked = parties.filter(|(_, party)| !party.record.checks.is_empty());
     checked
         .map(|(number, party)| (number, texts::outside_check_ignored(language, &party.record.name)))
+        .collect()
+}
+
+/// For each `unlogged` table: the number of its database, and the sentence that it keeps its rows.
+pub(crate) fn unlogged_tables(scenario: &Scenario, language: Language) -> Vec<(u16, String)> {
+    let tables = scenario.program.settings.unlogged_tables.iter();
+    tables
+        .map(|(database, table)| (*database, texts::unlogged_ignored(language, table)))
         .collect()
 }
 

@@ -32,6 +32,7 @@ pub struct TableSyntax {
     pub uniques: Vec<TableUnique>,
     pub checks: Vec<CheckSyntax>,
     pub foreign_keys: Vec<ForeignKeySyntax>,
+    pub is_unlogged: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -81,8 +82,8 @@ pub struct CheckSyntax {
 pub enum CheckRule {
     /// `check (…)`, with its name or its column.
     Check(Option<Ident>, Option<Ident>),
-    /// The limit of a type: the message of its violation.
-    Type(String),
+    /// The limit of a type: its column, and the message of its violation.
+    Type(Name, String),
 }
 
 /// `create unique index … on TABLE (…)`.
@@ -109,7 +110,7 @@ impl CheckRule {
     /// The written name, or PostgreSQL's. The limit of a type has none.
     pub fn name_in(&self, table: &str) -> Option<String> {
         match self {
-            CheckRule::Type(_) => None,
+            CheckRule::Type(..) => None,
             CheckRule::Check(Some(name), _) => Some(name.text.to_string()),
             CheckRule::Check(None, column) => Some(constraint_name(table, column.as_slice(), "check")),
         }

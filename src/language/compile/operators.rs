@@ -46,6 +46,13 @@ fn arithmetic(operator: Operator, left: &Type, right: &Type) -> Option<Type> {
     match (operator, left, right) {
         (Operator::Multiply, Interval, Numeric) | (Operator::Multiply, Numeric, Interval) => return Some(Interval),
         (Operator::Divide, Interval, Int | Numeric) => return Some(Interval),
+        // The other one can be an interval.
+        (Operator::Multiply | Operator::Divide, other, Numeric) | (Operator::Multiply, Numeric, other)
+            if !other.is_known() =>
+        {
+            return Some(other.clone());
+        }
+        (_, other, Numeric) | (_, Numeric, other) if !other.is_known() => return Some(Numeric),
         _ => {}
     }
     let known: &[(Type, Type, Type)] = match operator {

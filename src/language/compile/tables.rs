@@ -39,6 +39,15 @@ pub fn declare(file: &File, symbols: &mut Symbols, diagnostics: &mut Vec<Diagnos
     }
 }
 
+pub fn unlogged(file: &File) -> Vec<(u16, Name)> {
+    let mut found = Vec::new();
+    for (index, database) in file.databases.iter().enumerate() {
+        let tables = database.tables.iter().filter(|table| table.is_unlogged);
+        found.extend(tables.map(|table| (number(index), table.name.text.clone())));
+    }
+    found
+}
+
 fn database(
     position: u16,
     database: &ast::DatabaseSyntax,
@@ -119,7 +128,7 @@ fn row_condition(
 
 /// The message of PostgreSQL for a violated `check`.
 fn violation(rule: &CheckRule, table: &Name) -> Name {
-    if let CheckRule::Type(message) = rule {
+    if let CheckRule::Type(_, message) = rule {
         return Name::from(message.as_str());
     }
     let name = rule.name_in(table).unwrap_or_default();

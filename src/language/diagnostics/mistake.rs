@@ -171,6 +171,7 @@ impl Mistake {
                 texts::mistake_notifying_trigger(language).into()
             }
             NoSqlClause(construct) => texts::mistake_no_sql_clause(language, construct),
+            Routine(construct) if construct == super::DO_BLOCK => texts::mistake_do_block(language, construct),
             Routine(construct) => texts::mistake_routine(language, construct),
             NoJson(construct) => texts::mistake_no_json(language, construct),
             Form(form) => texts::mistake_form(language, form),

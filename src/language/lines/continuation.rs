@@ -16,7 +16,7 @@ const CLAUSES: &str = "from,set,values,returning,limit,offset,fetch first,fetch 
 
 /// The same for `create` and `alter`.
 const DEFINITIONS: &str =
-    "on,add,alter column,include,with,references,default,constraint,foreign key,check,partition by";
+    "on,add,alter column,include,with,references,default,constraint,foreign key,check,partition by,type";
 
 /// Clauses whose `(` is no call of a handler.
 const BEFORE_PARENTHESIS: &str = "values,and,or,where,from,as,in,not,on,on conflict,with,include,check,foreign key";

@@ -1,8 +1,10 @@
 //! Functions, procedures and triggers of a pasted script. Their bodies are in another language, so each is skipped as one error.
 
 use super::flat::{FlatLine, is_among};
-use crate::language::diagnostics::{Diagnostic, Fix, FixAction, Mistake, NOTIFYING_TRIGGER, Problem};
+use crate::language::diagnostics::{DO_BLOCK, Diagnostic, Fix, FixAction, Mistake, NOTIFYING_TRIGGER, Problem};
 use crate::language::lexer::Token;
+use std::collections::BTreeSet;
+use std::iter::Peekable;
 
 /// First words of the lines that can follow a routine without a semicolon.
 const NEXT: &str = "create alter table insert drop comment grant database broker outside service promise";
@@ -12,37 +14,55 @@ struct Routine<'t> {
     tokens: Vec<Token<'t>>,
 }
 
-/// Removes the routines from the lines of a text, and reports them.
+/// Removes the routines from the lines of a text, and reports them. Also returns the tokens of those that may declare something.
 pub(super) fn without<'t>(
     text: &str,
     lines: Vec<FlatLine<'t>>,
     diagnostics: &mut Vec<Diagnostic>,
-) -> Vec<FlatLine<'t>> {
+) -> (Vec<FlatLine<'t>>, Vec<Token<'t>>) {
     let (mut kept, mut routines) = (Vec::new(), Vec::new());
     let mut lines = lines.into_iter().peekable();
     while let Some(first) = lines.next() {
-        let Some(error) = error(&first) else {
-            kept.push(first);
-            continue;
-        };
-        let mut tokens = Vec::new();
-        let (indentation, mut line, mut is_in_body) = (first.indentation, first, false);
-        loop {
-            tokens.extend(line.tokens.iter().cloned());
-            is_in_body ^= dollar_quotes(line.text) % 2 == 1;
-            let is_ended = !is_in_body && line.tokens.last().is_some_and(|last| last.is_symbol(";"));
-            let is_own = |next: &FlatLine<'_>| match is_in_body {
-                true => next.indentation > 0 || !next.begins("service promise"),
-                false => !is_ended && (next.indentation > indentation || !next.begins(NEXT)),
-            };
-            match lines.next_if(is_own) {
-                Some(next) => line = next,
-                None => break,
-            }
+        match error(&first, lines.peek()) {
+            Some(error) => routines.push(Routine {
+                error,
+                tokens: take_routine(first, &mut lines),
+            }),
+            None => kept.push(first),
         }
-        routines.push(Routine { error, tokens });
     }
 
+    let declaring = routines.iter().filter(|routine| routine.may_declare());
+    let skipped = declaring.flat_map(|routine| routine.tokens.clone()).collect();
+    diagnostics.extend(errors(text, routines));
+    (kept, skipped)
+}
+
+/// Takes the further lines of the routine that begins in this one, and returns all its tokens.
+fn take_routine<'t>(
+    mut line: FlatLine<'t>,
+    lines: &mut Peekable<impl Iterator<Item = FlatLine<'t>>>,
+) -> Vec<Token<'t>> {
+    let (indentation, mut open_quote, mut tokens) = (line.indentation, None, Vec::new());
+    loop {
+        open_quote = quote_after(line.text, open_quote);
+        let ends_with = |words| line.tokens.last().is_some_and(|last| is_among(last, words));
+        let belongs_to_it = |next: &FlatLine<'_>| match open_quote {
+            Some(_) => next.indentation > 0 || !next.begins("service promise"),
+            None if ends_with(";") => false,
+            None => next.indentation > indentation || !next.begins(NEXT) || ends_with("after before or of new old"),
+        };
+        let next = lines.next_if(belongs_to_it);
+        tokens.extend(line.tokens);
+        match next {
+            Some(next) => line = next,
+            None => return tokens,
+        }
+    }
+}
+
+/// A function and the triggers that execute it are one error.
+fn errors(text: &str, routines: Vec<Routine<'_>>) -> Vec<Diagnostic> {
     let notifiers = Vec::from_iter(
         routines
             .iter()
@@ -52,18 +72,30 @@ pub(super) fn without<'t>(
     let (notifying, others): (Vec<_>, Vec<_>) = routines
         .into_iter()
         .partition(|routine| routine.function().is_some_and(|name| notifiers.contains(&name)));
-    diagnostics.extend(
-        others
-            .into_iter()
-            .map(|routine| routine.error)
-            .chain(removal(text, &notifying)),
-    );
-    kept
+
+    let (mut errors, mut reported) = (Vec::from_iter(removal(text, &notifying)), BTreeSet::new());
+    for routine in others {
+        if routine.function().is_none_or(|name| reported.insert(name)) {
+            errors.push(routine.error);
+        }
+    }
+    errors
 }
 
 impl Routine<'_> {
+    fn is_do_block(&self) -> bool {
+        self.tokens[0].is_word("do")
+    }
+
+    fn may_declare(&self) -> bool {
+        self.is_do_block() || self.tokens.iter().skip(1).any(|token| is_among(token, "create alter"))
+    }
+
     /// The function that it declares or, as a trigger, executes.
     fn function(&self) -> Option<String> {
+        if self.is_do_block() {
+            return None;
+        }
         let rest = self
             .tokens
             .iter()
@@ -121,28 +153,39 @@ fn removal(text: &str, routines: &[Routine<'_>]) -> Option<Diagnostic> {
     Some(error)
 }
 
-fn error(line: &FlatLine<'_>) -> Option<Diagnostic> {
-    let mut words = line.tokens.iter().skip(1);
-    let object = words.find(|word| !is_among(word, "or replace constraint"))?;
-    let (span, construct) = match line.begins("create") && is_among(object, "trigger function procedure") {
-        true => (object.span, format!("create {}", object.text.to_ascii_lowercase())),
-        false if line.begins("do") && object.text == "$" => (line.tokens[0].span, "do $$ … $$".to_owned()),
-        false => return None,
+fn error(line: &FlatLine<'_>, next: Option<&FlatLine<'_>>) -> Option<Diagnostic> {
+    let mut words = line
+        .tokens
+        .iter()
+        .skip(1)
+        .chain(next.into_iter().flat_map(|next| &next.tokens));
+    let object = words.find(|word| !is_among(word, "or replace constraint event"))?;
+    let (span, construct) = if line.begins("create") && is_among(object, "trigger function procedure") {
+        let place = if object.span.line == line.number {
+            object
+        } else {
+            &line.tokens[0]
+        };
+        (place.span, format!("create {}", object.text.to_ascii_lowercase()))
+    } else if line.begins("do") && (object.text == "$" || object.is_word("language")) {
+        (line.tokens[0].span, DO_BLOCK.to_owned())
+    } else {
+        return None;
     };
     Some(Diagnostic::new(span, Problem::Mistake(Mistake::Routine(construct))))
 }
 
-/// Counts `$$` and `$body$`.
-fn dollar_quotes(mut text: &str) -> usize {
-    let mut count = 0;
+/// Returns the tag of the `$$` or `$body$` that is open behind a line. Quotes with other tags can stand inside it.
+fn quote_after<'t>(mut text: &'t str, mut open: Option<&'t str>) -> Option<&'t str> {
     while let Some((_, rest)) = text.split_once('$') {
         text = rest;
-        if let Some(after) = rest
-            .trim_start_matches(|letter: char| letter.is_alphabetic() || letter == '_')
-            .strip_prefix('$')
-        {
-            (text, count) = (after, count + 1);
+        let Some((tag, after)) = rest.split_once('$') else {
+            break;
+        };
+        let is_tag = tag.chars().all(|letter| letter.is_alphanumeric() || letter == '_');
+        if is_tag && open.is_none_or(|open| open == tag) {
+            (text, open) = (after, open.xor(Some(tag)));
         }
     }
-    count
+    open
 }

@@ -83,9 +83,13 @@ impl Parser {
         for entry in tables.into_iter().chain(others) {
             match entry {
                 DeclarationEntry::Created(sql::Created::Table(table)) => database.tables.push(table),
-                // The missing declaration has its own error.
-                DeclarationEntry::Migration(_) if !self.unread.is_empty() => {}
-                DeclarationEntry::Migration(migration) => _ = self.keep(migration.apply(&mut database)),
+                DeclarationEntry::Migration(migration) => {
+                    if let Err(error) = migration.apply(&mut database)
+                        && self.unread.leaves_sure(&error.problem)
+                    {
+                        self.diagnostics.push(*error);
+                    }
+                }
                 DeclarationEntry::Created(sql::Created::Index(index)) => database.indexes.push(index),
                 DeclarationEntry::Created(sql::Created::Enum(found)) => database.enums.push(found),
                 DeclarationEntry::Insert(insert) => database.initial.push(insert),

@@ -198,7 +198,12 @@ impl Parser {
             let mut cursor = Cursor::new(line.tokens.clone());
             cursor.eat("on");
             let read = classes(&mut cursor).and_then(|classes| {
-                let block = self.block_of(&mut cursor, line, None)?;
+                let is_empty = cursor.at_end() && line.children.is_empty();
+                let block = if is_empty {
+                    Vec::new()
+                } else {
+                    self.block_of(&mut cursor, line, None)?
+                };
                 Ok(OnBlock { classes, block })
             });
             handlers.extend(self.keep(read));

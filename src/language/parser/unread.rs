@@ -1,6 +1,7 @@
 //! The declarations that have a syntax error. Their names are missing, so only some errors of the compiler are sure.
 
 use crate::language::diagnostics::{NameKind, Problem};
+use crate::language::lexer::Token;
 use crate::language::lines::SourceLine;
 use std::collections::BTreeSet;
 
@@ -14,9 +15,18 @@ pub(crate) struct Unread {
 
 impl Unread {
     pub fn add(&mut self, line: &SourceLine<'_>) {
-        let tokens = [line.tokens.clone(), line.continuation().0].concat();
-        self.words
-            .extend(tokens.iter().map(|token| token.text.trim_matches('"').to_lowercase()));
+        self.add_tokens(&line.tokens);
+        self.add_tokens(&line.continuation().0);
+    }
+
+    pub fn add_tokens(&mut self, tokens: &[Token<'_>]) {
+        for token in tokens {
+            let text = token.text.trim_matches('"').to_lowercase();
+            // A `do` block can have its statements in quotes.
+            let words = text.split(|sign: char| !sign.is_alphanumeric() && sign != '_');
+            self.words.extend(words.map(str::to_owned));
+            self.words.insert(text);
+        }
     }
 
     pub fn is_empty(&self) -> bool {
@@ -29,7 +39,7 @@ impl Unread {
         match problem {
             _ if self.is_empty() || self.is_all => !self.is_all,
             Unknown {
-                thing: NameKind::Field | NameKind::Relation,
+                thing: NameKind::Field | NameKind::Relation | NameKind::Constraint,
                 ..
             } => false,
             Unknown { name, .. } | NoColon(name) => {
@@ -38,7 +48,8 @@ impl Unread {
                     .any(|part| self.words.contains(&part.to_lowercase()))
                     && !self.words.contains(&name.to_lowercase())
             }
-            BadLiteral { .. } | Colon(_) | FreshInSql | NotInSql(_) | ValueCount { .. } => true,
+            BadLiteral { .. } | ValueCount { .. } => !self.words.contains("alter"),
+            Colon(_) | FreshInSql | NotInSql(_) => true,
             _ => false,
         }
     }

@@ -282,6 +282,16 @@ fn first_field(row: &Row) -> Value {
 }
 
 fn in_list(needle: &Expr, items: &[Expr], scope: &dyn Scope) -> Result<Value, Failure> {
+    // The compiler does not know that the argument or result of a handler is a list.
+    let only_variable = match items {
+        [Expr::Parameter(slot)] => scope.parameter(*slot),
+        [Expr::Local(slot)] => scope.local(*slot),
+        _ => Value::Null,
+    };
+    if let Value::List(_) = only_variable {
+        return in_value(needle, &items[0], scope);
+    }
+
     let mut unknown = false;
     for item in items {
         match binary(Operator::Equal, needle, item, scope)? {

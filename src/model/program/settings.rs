@@ -8,7 +8,7 @@ mod timers;
 
 use super::product::ProductDefault;
 use super::{Intake, Program, QueueSchema, Relation};
-use crate::base::value::Millis;
+use crate::base::value::{Millis, Name};
 pub(crate) use assumed::caveats;
 pub use assumed::{AssumedSetting, assumed};
 use std::collections::BTreeMap;
@@ -33,6 +33,8 @@ pub struct Settings {
     /// Set only by a check that asks whether a result rests on the usual rule.
     pub(crate) other_rule: Option<OtherRule>,
     pub(crate) allowed_differences: Vec<AllowedDifference>,
+    /// The names of the `unlogged` tables, each with the number of its database. They run as other tables do.
+    pub(crate) unlogged_tables: Vec<(u16, Name)>,
     pub(crate) json_columns: Vec<JsonColumn>,
     /// By the number of the database; see [`super::id_series`].
     pub(crate) id_series: Vec<u16>,

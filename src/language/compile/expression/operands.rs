@@ -183,6 +183,11 @@ impl Compiler<'_> {
         }
         let mut value = self.any(item);
         let mut items: Vec<Typed> = list.iter().map(|item| self.any(item)).collect();
+        if let [list] = &items[..]
+            && matches!(list.kind, Type::List(_))
+        {
+            return json::membership(value, list.clone());
+        }
         let known = items
             .iter()
             .fold(value.kind.clone(), |known, item| match known.is_known() {

@@ -36,6 +36,7 @@ impl TypeLimit {
             let levels = value.levels + 1;
             node(cursor, span, levels, ExpressionKind::Binary(operator, value, limit))
         };
+        let limited = column.text.clone();
         let column = name(cursor, vec![column.clone()])?;
         let (condition, message) = match self {
             TypeLimit::SmallInt => {
@@ -51,7 +52,7 @@ impl TypeLimit {
                 (of(length, Operator::LessOrEqual, count)?, message)
             }
         };
-        let rule = CheckRule::Type(message);
+        let rule = CheckRule::Type(limited, message);
         Ok(CheckSyntax { condition, rule })
     }
 }

@@ -3,12 +3,24 @@
 use super::semicolon;
 use super::table::{entry, identity};
 use crate::base::value::Name;
-use crate::language::ast::{DatabaseSyntax, Expression, Ident, IndexSyntax, Qualified, TableSyntax};
+use crate::language::ast::{
+    CheckRule, CheckSyntax, DatabaseSyntax, Expression, Ident, IndexSyntax, Qualified, TableSyntax,
+};
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::{Diagnostic, NameKind, Problem, TokenClass, nearest};
-use crate::language::parser::expression::expression;
+use crate::language::parser::expression::{TypeName, expression, type_name};
 use crate::language::parser::sql_names::qualified;
 use crate::language::parser::unsupported::refused;
+
+/// Changes of a table that change no result. A trigger has its own error.
+const WITHOUT_EFFECT: [&str; 6] = [
+    "owner to",
+    "replica identity",
+    "disable trigger",
+    "enable trigger",
+    "enable always trigger",
+    "enable replica trigger",
+];
 
 pub enum Migration {
     Table(Qualified, Vec<TableChange>),
@@ -22,12 +34,15 @@ pub enum TableChange {
     Column(Ident, ColumnChange),
     /// The name, and true with `if exists`.
     DropConstraint(Ident, bool),
+    Unlogged(bool),
 }
 
 pub enum ColumnChange {
     Default(Option<Expression>),
     NotNull(bool),
     Identity,
+    /// With the limit of the new type.
+    Type(TypeName, Option<CheckSyntax>),
 }
 
 /// At `alter` or `drop`.
@@ -42,7 +57,7 @@ pub fn migration(cursor: &mut Cursor<'_>) -> Parsed<Migration> {
         cursor.sql_eat("if exists");
         cursor.sql_words("only");
         let (table, mut changes) = (qualified(cursor)?, Vec::new());
-        if cursor.sql_words("owner to") || cursor.sql_words("replica identity") {
+        if WITHOUT_EFFECT.iter().any(|words| cursor.sql_words(words)) {
             cursor.skip_rest();
         }
         while !cursor.at_end() && (changes.is_empty() || cursor.symbol(",")) {
@@ -65,18 +80,23 @@ fn table_change(cursor: &mut Cursor<'_>, table: &Ident) -> Parsed<Option<TableCh
     } else if cursor.sql_eat("drop constraint") {
         let may_lack = cursor.sql_eat("if exists");
         TableChange::DropConstraint(cursor.name()?, may_lack)
+    } else if cursor.sql_words("set unlogged") {
+        TableChange::Unlogged(true)
+    } else if cursor.sql_words("set logged") {
+        TableChange::Unlogged(false)
     } else if cursor.at_word("alter") {
         let other = refused(cursor, "alter column");
         cursor.eat("alter");
         cursor.sql_words("column");
         let name = cursor.name_as(TokenClass::Column)?;
-        TableChange::Column(name, column_change(cursor)?.ok_or(other)?)
+        let change = column_change(cursor, &name)?.ok_or(other)?;
+        TableChange::Column(name, change)
     } else {
         return Ok(None);
     }))
 }
 
-fn column_change(cursor: &mut Cursor<'_>) -> Parsed<Option<ColumnChange>> {
+fn column_change(cursor: &mut Cursor<'_>, column: &Ident) -> Parsed<Option<ColumnChange>> {
     Ok(if cursor.eat("set default") {
         Some(ColumnChange::Default(Some(expression(cursor)?)))
     } else if cursor.eat("drop default") {
@@ -85,9 +105,24 @@ fn column_change(cursor: &mut Cursor<'_>) -> Parsed<Option<ColumnChange>> {
         Some(ColumnChange::NotNull(true))
     } else if cursor.eat("drop not null") {
         Some(ColumnChange::NotNull(false))
+    } else if cursor.sql_words("set data type") || cursor.sql_eat("type") {
+        Some(new_type(cursor, column)?)
     } else {
         (cursor.sql_words("add") && identity(cursor)).then_some(ColumnChange::Identity)
     })
+}
+
+fn new_type(cursor: &mut Cursor<'_>, column: &Ident) -> Parsed<ColumnChange> {
+    let kind = type_name(cursor)?;
+    let limit = kind.limit.map(|limit| limit.check(cursor, column)).transpose()?;
+    if cursor.sql_words("collate") {
+        qualified(cursor)?;
+    }
+    // The table has no rows yet that this could convert.
+    if cursor.sql_eat("using") {
+        cursor.skip_list_item();
+    }
+    Ok(ColumnChange::Type(kind, limit))
 }
 
 impl Migration {
@@ -141,8 +176,16 @@ impl TableChange {
                     ColumnChange::Default(default) => column.set_default(default),
                     ColumnChange::NotNull(not_null) => column.not_null = not_null,
                     ColumnChange::Identity => column.serial = true,
+                    ColumnChange::Type(kind, limit) => {
+                        column.set_type(kind);
+                        table.checks.retain(
+                            |check| !matches!(&check.rule, CheckRule::Type(limited, _) if is_named(limited, &name)),
+                        );
+                        table.checks.extend(limit);
+                    }
                 }
             }
+            TableChange::Unlogged(is_unlogged) => table.is_unlogged = is_unlogged,
             TableChange::DropConstraint(name, may_lack) => {
                 return require(&name, may_lack, dropped(&name, table, indexes));
             }

@@ -34,9 +34,9 @@ pub fn create(cursor: &mut Cursor<'_>) -> Parsed<Created> {
         cursor.sql_words("constraint");
         return Err(other_object(cursor));
     } else if cursor.eat("table") {
-        cursor.sql_eat("if not exists");
-        let name = qualified(cursor)?.name;
-        Created::Table(table(cursor, name)?)
+        Created::Table(created_table(cursor, false)?)
+    } else if cursor.sql_words("unlogged table") {
+        Created::Table(created_table(cursor, true)?)
     } else if cursor.eat("unique index") {
         Created::Index(index(cursor, true)?)
     } else if cursor.eat("index") {
@@ -59,6 +59,15 @@ pub fn create(cursor: &mut Cursor<'_>) -> Parsed<Created> {
     Ok(created)
 }
 
+fn created_table(cursor: &mut Cursor<'_>, is_unlogged: bool) -> Parsed<TableSyntax> {
+    cursor.sql_eat("if not exists");
+    let name = qualified(cursor)?.name;
+    Ok(TableSyntax {
+        is_unlogged,
+        ..table(cursor, name)?
+    })
+}
+
 /// The error for an object that `create` does not make here.
 fn other_object(cursor: &Cursor<'_>) -> Box<Diagnostic> {
     match OTHER_OBJECTS.iter().find(|object| cursor.at_word(object)) {
@@ -69,8 +78,8 @@ fn other_object(cursor: &Cursor<'_>) -> Box<Diagnostic> {
 
 /// Statements of a migration that change no result.
 const WITHOUT_EFFECT: [&str; 10] = [
-    "drop function if exists",
-    "drop trigger if exists",
+    "drop function",
+    "drop trigger",
     "drop type if exists",
     "alter sequence",
     "create schema",
@@ -139,6 +148,7 @@ impl TableSyntax {
             uniques: Vec::new(),
             checks: Vec::new(),
             foreign_keys: Vec::new(),
+            is_unlogged: false,
         }
     }
 }
