@@ -374,6 +374,10 @@ impl Database {
         self.volatile_reads
     }
 
+    pub(in crate::engine) fn drawn_ids(&self) -> u64 {
+        self.uuids
+    }
+
     /// Runs or resumes a statement. Commits it if it is outside `begin`.
     #[allow(clippy::too_many_arguments)]
     fn run(

@@ -14,6 +14,7 @@ mod attempts;
 mod branch;
 mod broker_disconnect;
 mod canonical;
+mod chance;
 mod connection;
 mod crash;
 mod cut;

@@ -26,7 +26,7 @@ use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::expression::Function;
 use crate::model::program::settings::Timers;
-use crate::model::program::{Program, Request, Scenario, Service, id_series};
+use crate::model::program::{Program, Request, Scenario, Service, chance, id_series};
 use crate::model::sql::{DatabaseSchema, Default, Statement};
 use std::rc::Rc;
 use symbols::{Inferred, Symbols};
@@ -63,6 +63,7 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     settings.id_series = id_series::assign(&symbols.databases, &services);
     settings.json_columns = symbols.json_columns;
     settings.unlogged_tables = tables::unlogged(file);
+    settings.chance_decisions = chance::decisions(&services);
     find_transaction_ids(&mut symbols.databases, &services);
     let variables = services.iter().enumerate();
     let variables = variables.map(|(index, service)| variables_of(service, index, &symbols.inferred));

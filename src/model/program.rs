@@ -4,6 +4,7 @@
 
 pub use crate::former_names::program::*;
 
+pub(crate) mod chance;
 pub(crate) mod conditions;
 pub(crate) mod control_flow;
 mod design;

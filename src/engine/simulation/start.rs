@@ -43,6 +43,7 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         followers: Vector::new(),
         unreached: Vector::new(),
         idle_pollers: IdlePollers::default(),
+        expected_change: None,
         poll_rounds: RedBlackTreeMap::new(),
         silent_changes: 0,
         idle_events: 0,

@@ -63,6 +63,7 @@ pub struct World {
     /// Receivers and followers whose party is unreachable. They ask again when one comes back.
     pub(super) unreached: Vector<TaskId>,
     pub(super) idle_pollers: IdlePollers,
+    pub(super) expected_change: Option<ExpectedChange>,
     /// The last round of each poller.
     pub(super) poll_rounds: RedBlackTreeMap<(InstanceId, u16), PollRound>,
     /// Changes of a memory, and uses of `now()` in a program. No event records them.
@@ -86,6 +87,14 @@ pub(super) struct IdlePollers {
     /// Number of the current stretch without a change.
     pub epoch: u64,
     pub pollers: u32,
+}
+
+/// A change that a poll will make by chance; see `chance`. It only saves trying the rounds again, and is no part of the state.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ExpectedChange {
+    /// The stretch without a change in which it was found.
+    pub epoch: u64,
+    pub by: Millis,
 }
 
 /// A round of a poller; see `idle_rounds`.

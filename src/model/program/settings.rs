@@ -7,11 +7,11 @@ pub(crate) mod table;
 mod timers;
 
 use super::product::ProductDefault;
-use super::{Intake, Program, QueueSchema, Relation};
+use super::{Intake, Pc, Program, QueueSchema, Relation};
 use crate::base::value::{Millis, Name};
 pub(crate) use assumed::caveats;
 pub use assumed::{AssumedSetting, assumed};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 pub(crate) use timers::Timers;
 
 /// The settings of a program.
@@ -33,6 +33,8 @@ pub struct Settings {
     /// Set only by a check that asks whether a result rests on the usual rule.
     pub(crate) other_rule: Option<OtherRule>,
     pub(crate) allowed_differences: Vec<AllowedDifference>,
+    /// Service and place of each instruction that `random()` decides.
+    pub(crate) chance_decisions: BTreeSet<(u16, Pc)>,
     /// The names of the `unlogged` tables, each with the number of its database. They run as other tables do.
     pub(crate) unlogged_tables: Vec<(u16, Name)>,
     pub(crate) json_columns: Vec<JsonColumn>,
