@@ -74,6 +74,8 @@ spelling-null = `{ $sign } null` in line { $line } is never true; write `{ $test
 spelling-before-start = Line { $line } can read `{ $name }` before `start` has set it, because the triggers run side by side; add `memory ready = false`, end `start` with `ready = true`, and begin this block with `if not ready fail`.
 # Arguments: $line, $name
 spelling-uuid = Line { $line } orders by `{ $name }`, but a real `gen_random_uuid()` is random and does not count upwards as it does here; use a `bigserial` column.
+# Arguments: $line, $value, $column
+doubt-invalid-json = Line { $line } stores invalid JSON in `{ $column }`: `{ $value }`. The run accepts it, but in PostgreSQL this statement fails.
 
 ## The result of a design
 
