@@ -21,6 +21,7 @@ pub(crate) mod deciding_defaults;
 mod design_check;
 mod doubt;
 mod event_limit;
+mod invalid_json;
 mod kinds;
 mod sample;
 mod small_copy;

@@ -84,7 +84,9 @@ fn invalid<'r>(row: &'r Row, column: &JsonColumn) -> Option<&'r str> {
 fn stored<'t>(text: &str, trace: &'t Trace, column: &JsonColumn) -> Vec<(u32, &'t str)> {
     let (mut found, mut without_line, mut known) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
     for fact in trace.last.facts(column.relation).iter() {
-        let Some(value) = invalid(&fact.row, column).filter(|value| known.insert((fact.identity, *value))) else { continue };
+        let Some(value) = invalid(&fact.row, column).filter(|value| known.insert((fact.identity, *value))) else {
+            continue;
+        };
         if fact.stamp == INITIAL {
             found.push((line_of_literal(text, value).unwrap_or(column.line), value));
         } else {
@@ -97,7 +99,9 @@ fn stored<'t>(text: &str, trace: &'t Trace, column: &JsonColumn) -> Vec<(u32, &'
 
     // A fact has only the event of its commit.
     for (event, step) in trace.history().steps() {
-        let EventKind::Step { line, .. } = trace.events[event as usize].kind else { continue };
+        let EventKind::Step { line, .. } = trace.events[event as usize].kind else {
+            continue;
+        };
         for change in step.changed.iter().filter(|change| change.relation == column.relation) {
             if let Some(value) = change.row.as_ref().and_then(|row| invalid(row, column))
                 && without_line.remove(&(change.identity, value))
@@ -111,12 +115,18 @@ fn stored<'t>(text: &str, trace: &'t Trace, column: &JsonColumn) -> Vec<(u32, &'
 
 fn line_of_literal(text: &str, value: &str) -> Option<u32> {
     let literal = format!("'{}'", value.replace('\'', "''"));
-    (1..).zip(text.lines()).find_map(|(number, line)| line.contains(&literal).then_some(number))
+    (1..)
+        .zip(text.lines())
+        .find_map(|(number, line)| line.contains(&literal).then_some(number))
 }
 
 fn doubt(program: &Program, column: &JsonColumn, line: u32, value: &str) -> Doubt {
-    let name = program.table_schema(column.relation).map_or("", |schema| &schema.names[column.column]);
+    let name = program
+        .table_schema(column.relation)
+        .map_or("", |schema| &schema.names[column.column]);
     let subject = format!("{}.{name}", program.relation_name(column.relation));
     let shown = abridged(value.trim(), SHOWN_MAX);
-    Doubt::at_line(KIND, line, &subject, |language| texts::doubt_invalid_json(language, &line, &shown, &subject))
+    Doubt::at_line(KIND, line, &subject, |language| {
+        texts::doubt_invalid_json(language, &line, &shown, &subject)
+    })
 }

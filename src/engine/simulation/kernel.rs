@@ -47,7 +47,10 @@ impl Kernel<'_> {
         let Some(at) = self.world.agenda.next_at().filter(|_| !self.world.is_over()) else {
             return Some(Ended::Rest);
         };
-        if self.world.events >= self.budget.events || self.world.work_done() >= self.budget.work || self.is_endless() {
+        if self.world.events >= self.budget.events
+            || self.world.work_done() >= self.budget.work
+            || !self.world.expects_change() && self.is_endless()
+        {
             return Some(Ended::Bound);
         }
         let until = self.program.until;
@@ -57,7 +60,7 @@ impl Kernel<'_> {
                 return Some(Ended::Until);
             }
             // With `until`, pollers may depend on the time, so the run continues to its end.
-            None if self.world.is_quiescent() => return Some(Ended::Rest),
+            None if self.world.is_quiescent() && !self.awaits_chance() => return Some(Ended::Rest),
             _ => {}
         }
         let (at, entry) = self.world.agenda.pop()?;

@@ -7,6 +7,7 @@ use super::trials::{Trial, TrialSource};
 use super::variant::Variant;
 use crate::analysis::search::crash_sweep::RunTally;
 use crate::analysis::search::doubt::{Case, Doubt, Harm};
+use crate::analysis::search::invalid_json::InvalidJson;
 use crate::analysis::search::{RunFaults, events_with_fault, kept_in_sweeps, misleading_spellings};
 use crate::analysis::verdict::{self, OtherRuns, Verdict, conclude};
 use crate::base::sorting::SharedSort;
@@ -25,6 +26,7 @@ pub(super) struct Doubting {
     found: Vec<Doubt>,
     /// Lines of the promises that have checked nothing in any run.
     unused: Vec<u32>,
+    invalid_json: InvalidJson,
     /// False as long as the faults of the text have left every run without anything to promise.
     pub is_owing: bool,
     /// Work of the check when the first variant was begun.
@@ -41,6 +43,7 @@ impl Doubting {
             text: text.into(),
             found: Vec::new(),
             unused: Vec::new(),
+            invalid_json: InvalidJson::default(),
             is_owing: true,
             began: None,
             is_cut: false,
@@ -65,6 +68,7 @@ impl DesignCheck {
             events_max,
         };
         let trials = source.trials();
+        doubting.invalid_json = InvalidJson::of(&doubting.text, scenario, &trace, events_max);
         doubting.began = Some(self.work);
         doubting.unused = verdict::unused_promises(scenario, &trace.last);
         doubting.is_owing = trace.faults().is_empty() || verdict::is_owing(scenario, &trace.last);
@@ -78,6 +82,11 @@ impl DesignCheck {
                 doubting.unused.retain(|line| unused.contains(line));
             }
             self.variants.extend((0..self.sweep.points.len()).map(Variant::Usage));
+        } else if doubting.invalid_json.has_unseen_lines() {
+            let points = self.sweep.points.iter().enumerate();
+            let first_visits = points.filter(|(_, swept)| swept.point.step.visit == 1);
+            self.variants
+                .extend(first_visits.map(|(index, _)| Variant::Usage(index)));
         }
         self.variants
             .extend(trials.into_iter().map(Box::new).map(Variant::Trial));
@@ -103,12 +112,12 @@ impl DesignCheck {
         }
     }
 
-    /// Finds out which promises have something to check after the crash at a point.
+    /// Finds out which promises have something to check after the crash at a point, and which JSON is stored then.
     pub(super) fn note_usage(&mut self, point: usize) {
         let Some(doubting) = self
             .doubting
             .as_mut()
-            .filter(|own| !own.is_owing || !own.unused.is_empty())
+            .filter(|own| !own.is_owing || !own.unused.is_empty() || own.invalid_json.has_unseen_lines())
         else {
             return;
         };
@@ -118,7 +127,9 @@ impl DesignCheck {
             self.sweep.points[point].point.clone(),
             Some(RESTART_DEFAULT),
         ));
-        let (world, _) = end_of(&scenario.program, &faults, events_with_fault(self.sweep.cost as u32));
+        let trace = run(&scenario.program, &faults, events_with_fault(self.sweep.cost as u32));
+        doubting.invalid_json.examine(&doubting.text, &trace);
+        let world = trace.last;
         let unused = verdict::unused_promises(scenario, &world);
         doubting.unused.retain(|line| unused.contains(line));
         doubting.is_owing |= verdict::is_owing(scenario, &world);
@@ -218,6 +229,7 @@ impl DesignCheck {
         };
         let scenario = &*self.subject.scenario;
         let mut doubts = misleading_spellings(&scenario.program);
+        doubts.extend(doubting.invalid_json.doubts.iter().cloned());
         add_new(&mut doubts, &doubting.found);
         doubts.extend(self.tally().differences.iter().map(|(crash, differences)| {
             let (written, harm) = (
