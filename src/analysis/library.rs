@@ -130,7 +130,11 @@ impl Simulation {
         });
         let unsupported = self.scenario.notes.iter();
         let unsupported = unsupported.map(|note| format!("line {}: {}", note.line, describe::note(note, LANGUAGE)));
-        draft.chain(unsupported).collect()
+        let unlogged = describe::unlogged_tables(&self.scenario, LANGUAGE).into_iter();
+        draft
+            .chain(unsupported)
+            .chain(unlogged.map(|(_, sentence)| sentence))
+            .collect()
     }
 
     /// Returns the misleading spellings of a design that does not hold. For any other they are doubts.

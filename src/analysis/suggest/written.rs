@@ -1,7 +1,7 @@
 //! Builds the conditions of suggested promises, and writes a promise as text.
 
 use crate::base::value::{Name, Value};
-use crate::model::expression::{Expr, Function, Operator, Slot, SqlType};
+use crate::model::expression::{Expr, Function, FurtherFunction, Operator, Slot, SqlType};
 use crate::model::program::{CAUSE, EFFECT, EffectCount, Program, Promise, PromiseKind, RowSet};
 
 pub(super) fn column(row: Slot, name: &Name) -> Expr {
@@ -74,6 +74,7 @@ pub(super) fn promise_text(promise: &Promise, program: &Program) -> Option<Strin
 }
 
 pub(super) fn expr_text(expr: &Expr) -> Option<String> {
+    let expr = FurtherFunction::written_operand(expr);
     let level = precedence(expr);
     let operand = |operand: &Expr, least: u8| {
         let text = expr_text(operand)?;
