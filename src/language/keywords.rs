@@ -5,7 +5,17 @@ use crate::base::sorting::SharedSort;
 use std::sync::LazyLock;
 
 /// Words of SQL in the grammar that are ordinary names everywhere else.
-const CONTEXTUAL: [&str; 7] = ["action", "add", "column", "notify", "ordinality", "recursive", "union"];
+const CONTEXTUAL: [&str; 9] = [
+    "action",
+    "add",
+    "column",
+    "data",
+    "notify",
+    "ordinality",
+    "recursive",
+    "union",
+    "unlogged",
+];
 
 /// Returns all keywords, sorted: the quoted words of the grammar in the reference.
 pub fn all() -> &'static [&'static str] {
