@@ -157,7 +157,11 @@ impl<'p> TrialRounds<'p> {
         };
         kernel.execute_due(poller.entry.clone());
         while kernel.world.instance(poller.instance).up
-            && let Some((at, entry)) = kernel.world.agenda.pop().filter(|(_, entry)| *entry != poller.entry)
+            && let Some((at, entry)) = kernel
+                .world
+                .agenda
+                .pop()
+                .filter(|(_, entry)| !matches!(entry, AgendaEntry::Fire { .. }))
             && kernel.world.work_done() < self.budget.work
         {
             kernel.world.now = at;

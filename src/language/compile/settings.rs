@@ -29,14 +29,12 @@ pub(super) fn resolve(
     let clients = services.map(|(index, service)| resolver.clients(index, service));
     let clients = clients.collect();
     Settings {
-        end_by_timers: None,
-        other_rule: None,
-        allowed_differences: Vec::new(),
         queues,
         brokers: resolver.symbols.brokers.iter().map(of_broker).collect(),
         clients,
         intakes: super::service::intakes(file),
         defaults: resolver.defaults,
+        ..Settings::default()
     }
 }
 

@@ -64,6 +64,8 @@ impl RandomVariables {
 
     fn decide(&self, instruction: &Instruction) -> bool {
         match instruction {
+            // It can decide a later round, or another poll.
+            _ if matches!(self.assigned_by(instruction), Some(AssignTarget::Memory(_))) => true,
             Instruction::Unless { condition: value, .. } | Instruction::ForStart { list: value, .. } => {
                 self.is_random(value, &[])
             }

@@ -64,10 +64,11 @@ impl ExpressionLocks {
         for (table, identity, strength) in self.taken.into_inner() {
             database.lock(self.session, table, identity, strength);
         }
+        // Rows from before a wait keep their uuids.
+        database.uuids = self.uuids.get();
         let waits = self.waits.take();
         // A repeated evaluation takes the locks of the session again.
         if waits.is_none() {
-            database.uuids = self.uuids.get();
             database.set_advisory_locks(self.session, self.held.into_inner());
         }
         waits

@@ -146,6 +146,8 @@ impl Executor<'_> {
                     .and_then(|found| found.sequences.get(position))
                     .copied();
                 let next = store::next_of_sequence(schema, column, sequence.unwrap_or(0))?;
+                // A migration can have changed the type of the column.
+                let typed = store::assign(column, &Expr::Default, Value::Int(next));
                 let last = self
                     .database
                     .table_mut(table)
@@ -153,7 +155,7 @@ impl Executor<'_> {
                 if let Some(last) = last {
                     *last = next;
                 }
-                Ok(Value::Int(next))
+                typed
             }
         }
     }
