@@ -57,6 +57,7 @@ mod styles;
 mod suggestions;
 mod switches;
 mod texts;
+mod values;
 mod verdict;
 
 /// The root of the checkout, for the modules that `tests/external` shares.
