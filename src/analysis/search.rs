@@ -22,6 +22,7 @@ pub(crate) mod deciding_defaults;
 mod design_check;
 mod doubt;
 mod event_limit;
+mod invalid_json;
 mod kept_checks;
 mod kinds;
 mod sample;

@@ -4,11 +4,13 @@
 
 pub use crate::former_names::program::*;
 
+pub(crate) mod chance;
 pub(crate) mod conditions;
 pub(crate) mod control_flow;
 mod design;
 mod fault;
 mod finding;
+pub(crate) mod id_series;
 mod intake;
 mod lookup;
 mod missing_site;

@@ -46,6 +46,13 @@ fn arithmetic(operator: Operator, left: &Type, right: &Type) -> Option<Type> {
     match (operator, left, right) {
         (Operator::Multiply, Interval, Numeric) | (Operator::Multiply, Numeric, Interval) => return Some(Interval),
         (Operator::Divide, Interval, Int | Numeric) => return Some(Interval),
+        // The other one can be an interval.
+        (Operator::Multiply | Operator::Divide, other, Numeric) | (Operator::Multiply, Numeric, other)
+            if !other.is_known() =>
+        {
+            return Some(other.clone());
+        }
+        (_, other, Numeric) | (_, Numeric, other) if !other.is_known() => return Some(Numeric),
         _ => {}
     }
     let known: &[(Type, Type, Type)] = match operator {
@@ -76,7 +83,7 @@ fn arithmetic(operator: Operator, left: &Type, right: &Type) -> Option<Type> {
 /// True if PostgreSQL has this cast.
 pub fn can_cast(from: &Type, to: SqlType) -> bool {
     match (from, to) {
-        (Type::Nothing | Type::Any | Type::Text | Type::Enum(_), _) => true,
+        _ if from.is_text() || !from.is_known() => true,
         (Type::Row(_) | Type::List(_) | Type::Receipt | Type::Handle, _) => false,
         (_, SqlType::Text) => true,
         (Type::Int, SqlType::Boolean) | (Type::Bool, SqlType::Int) => true,

@@ -14,6 +14,8 @@ pub struct TypeName {
     pub kind: SqlType,
     /// `text[]`.
     pub is_array: bool,
+    /// `json` or `jsonb`, but no array of them.
+    pub is_json: bool,
     /// A name that is no type of PostgreSQL.
     pub enum_type: Option<Ident>,
     pub limit: Option<TypeLimit>,
@@ -34,6 +36,7 @@ impl TypeLimit {
             let levels = value.levels + 1;
             node(cursor, span, levels, ExpressionKind::Binary(operator, value, limit))
         };
+        let limited = column.text.clone();
         let column = name(cursor, vec![column.clone()])?;
         let (condition, message) = match self {
             TypeLimit::SmallInt => {
@@ -49,7 +52,7 @@ impl TypeLimit {
                 (of(length, Operator::LessOrEqual, count)?, message)
             }
         };
-        let rule = CheckRule::Type(message);
+        let rule = CheckRule::Type(limited, message);
         Ok(CheckSyntax { condition, rule })
     }
 }
@@ -121,12 +124,13 @@ const FOREIGN_TYPES: [&str; 14] = [
 
 /// Type of a cast or a column.
 pub fn type_name(cursor: &mut Cursor<'_>) -> Parsed<TypeName> {
-    let (mut limit, mut enum_type) = (None, None);
+    let (mut limit, mut enum_type, mut is_json) = (None, None, false);
     let kind = if let Some((_, kind)) = TYPES.iter().find(|(words, _)| cursor.eat(words)) {
         cursor.skip_type_parentheses();
         *kind
     } else if let Some((name, kind)) = OTHER_TYPES.iter().find(|(words, _)| cursor.sql_words(words)) {
         match *name {
+            "json" | "jsonb" => is_json = true,
             "smallint" | "int2" => limit = Some(TypeLimit::SmallInt),
             "varchar" | "character varying" | "character" | "char" => {
                 let characters = cursor.peek_second().map(|token| token.kind.clone());
@@ -153,6 +157,7 @@ pub fn type_name(cursor: &mut Cursor<'_>) -> Parsed<TypeName> {
     Ok(TypeName {
         kind,
         is_array,
+        is_json: is_json && !is_array,
         enum_type,
         limit,
     })
