@@ -39,11 +39,11 @@ pub fn declare(file: &File, symbols: &mut Symbols, diagnostics: &mut Vec<Diagnos
     }
 }
 
-pub fn unlogged(file: &File) -> Vec<(u16, Name)> {
+pub fn unlogged(file: &File) -> Vec<(u16, String)> {
     let mut found = Vec::new();
     for (index, database) in file.databases.iter().enumerate() {
         let tables = database.tables.iter().filter(|table| table.is_unlogged);
-        found.extend(tables.map(|table| (number(index), table.name.text.clone())));
+        found.extend(tables.map(|table| (number(index), table.name.text.to_string())));
     }
     found
 }

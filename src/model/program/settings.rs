@@ -8,7 +8,7 @@ mod timers;
 
 use super::product::ProductDefault;
 use super::{Intake, Pc, Program, QueueSchema, Relation};
-use crate::base::value::{Millis, Name};
+use crate::base::value::Millis;
 pub(crate) use assumed::caveats;
 pub use assumed::{AssumedSetting, assumed};
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,7 +36,7 @@ pub struct Settings {
     /// Service and place of each instruction that `random()` decides.
     pub(crate) chance_decisions: BTreeSet<(u16, Pc)>,
     /// The names of the `unlogged` tables, each with the number of its database. They run as other tables do.
-    pub(crate) unlogged_tables: Vec<(u16, Name)>,
+    pub(crate) unlogged_tables: Vec<(u16, String)>,
     pub(crate) json_columns: Vec<JsonColumn>,
     /// By the number of the database; see [`super::id_series`].
     pub(crate) id_series: Vec<u16>,
