@@ -47,3 +47,18 @@ fn an_inbox_that_guards_a_promised_effect_needs_no_promise() {
         );
     }
 }
+
+#[test]
+fn a_run_without_a_crash_says_first_what_a_crash_would_do() {
+    let crash = "crash after Shop.insert-orders.1";
+    let harm = "But a crash of Shop after the insert into orders loses the event for order 1.";
+    let file = File::new("no-crash.crash", TWO_LOST.replace(crash, "").as_bytes());
+    let printed = out(&["run", file.path()]);
+    let start = format!("two: Healthy. {harm}\n  the fault line that shows it: {crash} restart 5s\n");
+    assert!(printed.starts_with(&start), "{printed}");
+
+    let harmless = TWO_LOST.replace("insert-orders.1", "publish-events.2");
+    let file = File::new("harmless-crash.crash", harmless.as_bytes());
+    let printed = out(&["run", file.path()]);
+    assert_eq!(printed.lines().nth(1).map(str::trim), Some(harm), "{printed}");
+}
