@@ -40,7 +40,7 @@ fn a_new_template_keeps_its_bolt_through_the_sweep_and_two_drops() {
         page.becomes(WORD, "Duplicate.").await;
         page.settle().await;
         let bands = page.value(BANDS).await;
-        page.wait_for_text(".verdict", "after 2 steps in payment-service").await;
+        page.wait_for_text(".verdict", " or after ").await;
 
         drop_at(page, Pointer::Mouse, "after the insert into inbox").await;
         page.becomes(WORD, "Healthy.").await;

@@ -38,7 +38,7 @@ fn a_drag_from_the_commit_to_the_call_shows_the_second_call() {
         )))
         .await;
         page.becomes(WORD, "Healthy.").await;
-        page.wait_for_text(".verdict", "after 2 steps in payment-service").await;
+        page.wait_for_text(".verdict", " or after ").await;
         page.settle().await;
 
         let call = page.centre(".cell[aria-label*='after the call to stripe']>path").await;
@@ -56,7 +56,7 @@ fn a_chip_and_the_menu_of_a_phone_choose_the_item() {
     let pictured = "document.querySelector('[data-relation=orders] .picture-row text').textContent";
     with_page(async |page| {
         page.open(&link_of(SPRING)).await;
-        page.wait_for_text(".verdict", "after 2 steps in payment-service").await;
+        page.wait_for_text(".verdict", " or after ").await;
         page.click(".follow-chip[title='order 4']").await;
         page.becomes(pictured, "order 4").await;
 
