@@ -44,10 +44,11 @@ fn a_poller_is_named_whatever_ids_it_draws() {
         replaced(&poller(), "queue work", "queue work dedupe 5min"),
     ];
     for text in with_ids.iter().chain(&with_keys) {
+        let publish = 1 + text.lines().take_while(|line| !line.contains("publish work")).count();
         let (assessment, trace) = assessed(text, 3_000);
         let said = assessment.headline(&crate::support::read(text), trace.faults(), Language::En);
         assert!(
-            said.starts_with("Unknown. W runs line 14 again every 1 s, for ever."),
+            said.starts_with(&format!("Unknown. W runs line {publish} again every 1 s, for ever.")),
             "{said}\n{text}"
         );
     }
