@@ -10,6 +10,7 @@ use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::FaultFilter;
 use std::collections::BTreeMap;
 use std::process;
+use std::rc::Rc;
 
 /// Returns each crash point with its verdict, as `sweep --json` prints it.
 fn swept_by_command_line(id: &str) -> Vec<(String, String)> {
@@ -37,11 +38,9 @@ fn sweep_matrix_and_timeline_agree() {
     let (mut compared, mut counted) = (0, 0);
     for preset in sample::slow_presets() {
         let loaded = LoadedScenario::of(preset.text.into(), EVENTS_AT_ONCE).expect("a valid preset");
-        let job = DesignSweep::start(&loaded);
-        let sweep = std::iter::repeat_with(|| DesignSweep::advance(&job, &loaded))
-            .flatten()
-            .next()
-            .expect("an end");
+        let mut model = opened(preset.id);
+        let summary = summary_of_timeline(&mut model);
+        let sweep = sweep_of_matrix(&mut model, preset.text);
         let verdicts = swept_by_command_line(preset.id);
         assert_eq!(sweep.crashes.len() + sweep.more, verdicts.len(), "{}", preset.id);
         for (cell, (point, verdict)) in sweep.crashes.iter().zip(&verdicts) {
@@ -51,7 +50,6 @@ fn sweep_matrix_and_timeline_agree() {
             assert_eq!(shown.name(), *verdict, "{} {point}", preset.id);
             compared += 1;
         }
-        let summary = summary_of_timeline(preset.id);
         if summary.as_deref() == Some("This run fails without any fault.") {
             // Such a run shows its cause instead of a count.
             let without = JudgedRun::of(&loaded.scenario, &[], EVENTS_AT_ONCE, &loaded.undisturbed);
@@ -66,8 +64,7 @@ fn sweep_matrix_and_timeline_agree() {
     assert!(counted > 100 / sample::slow_distance(), "{counted}");
 }
 
-/// The summary of the preview strips. `None` if it is not the number of the design, and says so, or if it is not complete.
-fn summary_of_timeline(id: &str) -> Option<String> {
+fn opened(id: &str) -> app::Model {
     let start = StartOptions {
         language: Language::En,
         theme: ThemeChoice::System,
@@ -78,14 +75,29 @@ fn summary_of_timeline(id: &str) -> Option<String> {
     };
     let (mut model, _) = app::open(&start);
     app::update(&mut model, Command::Open(Opening::Preset(id.into())));
+    model
+}
+
+fn sweep_of_matrix(model: &mut app::Model, text: &str) -> Rc<DesignSweep> {
+    model.comparison.choose(&[text], 0);
+    app::update(model, Command::SelectTab(app::comparison::TAB));
+    while model.comparison.is_pending(&model.session) {
+        model.comparison.advance(&model.session);
+    }
+    let runs = model.comparison.runs().expect("a comparison");
+    runs.list[runs.open].swept.clone().expect("a sweep")
+}
+
+/// The summary of the preview strips. `None` if it is not the number of the design, and says so, or if it is not complete.
+fn summary_of_timeline(model: &mut app::Model) -> Option<String> {
     // An excerpt counts only the points of its item.
-    app::update(&mut model, Command::FollowItem(None));
+    app::update(model, Command::FollowItem(None));
     // The dots open with the kind of the preset's own fault.
     app::update(
-        &mut model,
+        model,
         app::timeline::TimelineMessage::SetFaultFilter(FaultFilter::CRASH),
     );
-    let timeline = app::view(&model).timeline.clone();
+    let timeline = app::view(model).timeline.clone();
     let summary = timeline.fault_filter.count.clone();
     let is_other = ["Together with", "lasts as long", "computed"];
     (!is_other.iter().any(|words| summary.contains(words))).then_some(summary)
