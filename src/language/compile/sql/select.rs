@@ -6,7 +6,7 @@ use super::super::signatures::{self, Callee};
 use super::super::symbols::unknown;
 use super::super::types::{RowShape, Type};
 use super::from::FromParts;
-use crate::base::value::Name;
+use crate::base::value::{Name, Value};
 use crate::language::ast::{self, Expression, ExpressionKind, Ident, SelectItem};
 use crate::language::diagnostics::{NameKind, Problem, Span};
 use crate::model::expression::{Aggregate, Expr, Operator};
@@ -42,7 +42,7 @@ impl Compiler<'_> {
         let filter = select.filter.as_ref().map(|filter| self.condition(filter));
         self.in_items = true;
         let order_by = select.order_by.iter().map(|(key, descending)| OrderBy {
-            expr: self.order_key(key, &select.items),
+            expr: in_order_of(item_at(key, &items, &shape).unwrap_or_else(|| self.order_value(key, &select.items))),
             descending: *descending,
         });
         let order_by = order_by.collect();
@@ -96,11 +96,6 @@ impl Compiler<'_> {
     }
 
     /// A key of `order by`. As in PostgreSQL, the alias of an item precedes a column.
-    fn order_key(&mut self, key: &Expression, items: &[SelectItem]) -> Expr {
-        let key = self.order_value(key, items);
-        in_order_of(key)
-    }
-
     fn order_value(&mut self, key: &Expression, items: &[SelectItem]) -> Typed {
         if let ExpressionKind::Name(path) = &*key.node
             && let [name] = path.as_slice()
@@ -258,7 +253,7 @@ impl Compiler<'_> {
         }
         let mut value = self.any(item);
         let Some((mut select, shape)) = self.sub_select(select, span) else {
-            return typed(Expr::Literal(crate::base::value::Value::Null), Type::Any);
+            return typed(Expr::Literal(Value::Null), Type::Any);
         };
         if let [(_, kind)] = &*shape {
             json::normalise_with_column(&mut value, Rc::make_mut(&mut select), 0, kind);
@@ -293,7 +288,7 @@ impl Compiler<'_> {
     fn row_in_select(&mut self, fields: &[Expression], select: &ast::SelectSyntax, span: Span) -> Typed {
         let mut values: Vec<Typed> = fields.iter().map(|field| self.any(field)).collect();
         let Some((mut select, shape)) = self.sub_select(select, span) else {
-            return typed(Expr::Literal(crate::base::value::Value::Null), Type::Any);
+            return typed(Expr::Literal(Value::Null), Type::Any);
         };
         if shape.len() != values.len() {
             let (columns, values) = (fields.len(), shape.len());
@@ -310,7 +305,7 @@ impl Compiler<'_> {
     pub(in crate::language::compile) fn exists(&mut self, select: &ast::SelectSyntax, span: Span) -> Typed {
         match self.sub_select(select, span) {
             Some((select, _)) => typed(Expr::Exists(select), Type::Bool),
-            None => typed(Expr::Literal(crate::base::value::Value::Null), Type::Any),
+            None => typed(Expr::Literal(Value::Null), Type::Any),
         }
     }
 
@@ -320,7 +315,7 @@ impl Compiler<'_> {
                 let kind = self.one_column(&shape, span);
                 typed(Expr::Scalar(select), kind)
             }
-            None => typed(Expr::Literal(crate::base::value::Value::Null), Type::Any),
+            None => typed(Expr::Literal(Value::Null), Type::Any),
         }
     }
 }
@@ -356,4 +351,13 @@ pub(super) fn item_name(item: &Expression) -> Name {
 
 pub(super) fn unnamed() -> Name {
     Name::from("?column?")
+}
+
+/// The second item, for `order by 2`.
+fn item_at(key: &Expression, items: &Items, shape: &RowShape) -> Option<Typed> {
+    let ExpressionKind::Literal(Value::Int(position)) = &*key.node else {
+        return None;
+    };
+    let index = usize::try_from(*position).ok()?.checked_sub(1)?;
+    Some(typed(items.exprs.get(index)?.clone(), shape.get(index)?.1.clone()))
 }
