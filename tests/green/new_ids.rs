@@ -196,3 +196,9 @@ fn check_names_a_failure_without_any_crash_before_a_long_sweep() {
         "{report}"
     );
 }
+
+#[test]
+fn a_count_inside_a_statement_ends_its_run() {
+    let run = crashpoint::load(&input("finite-count")).expect("a scenario").run();
+    assert_eq!(run.verdict(), Verdict::Healthy);
+}

@@ -13,6 +13,7 @@ use super::world::{ArmedSite, IdMask, RepeatedWork, Repetition, StepRole, Tally,
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::fingerprint::{Fingerprint, Reference};
 use crate::base::limits::REPEATED_EVENTS;
+use crate::model::expression::{Aggregate, Expr};
 use crate::model::program::value_flow::ValueFlow;
 use crate::model::program::{Instruction, Program, Relation, Request, Service, TriggerKind};
 use crate::model::sql::Statement;
@@ -163,12 +164,12 @@ impl World {
     fn repeats_with_mask(&self, program: &Program, watch: &Watch) -> bool {
         let Some(mask) = self.mask() else { return false };
         let [first, last] = &mask.quiet[..] else { return false };
-        let has_grown = |table: &Relation| {
-            self.facts_since(*table, first.events)
-                .any(|fact| fact.change == Change::Insert)
-        };
         self.now - first.at >= mask.rules.dedupe_window
-            && !mask.rules.numbered_tables.iter().any(has_grown)
+            && !mask
+                .rules
+                .numbered_tables
+                .iter()
+                .any(|table| self.has_grown(*table, first.events))
             && !self.has_new_rows(program, watch, first.events..last.events, &self.ids_since(first, mask))
     }
 
@@ -247,12 +248,29 @@ impl World {
         })
     }
 
-    /// True if a service that repeats work decides by the clock or by the number of deliveries.
+    /// True if a service that repeats work decides by the clock, or by a number of deliveries or rows.
     fn counts_rounds(&self, program: &Program, watch: &Watch) -> bool {
         let active: BTreeSet<InstanceId> = self.repeated(watch).map(|tally| tally.instance).collect();
         let mut services = active.into_iter().filter_map(|instance| program.service_of(instance));
         let waits_for_time = ValueFlow::of(program).compares_with_clock();
-        services.any(|service| waits_for_time && service.reads_clock() || service.reads_field("deliveries"))
+        services.any(|service| {
+            waits_for_time && service.reads_clock()
+                || service.reads_field("deliveries")
+                || self.counts_new_rows(service, watch)
+        })
+    }
+
+    /// True if a subquery counts or sums a table that grows. No answer shows that number.
+    fn counts_new_rows(&self, service: &Service, watch: &Watch) -> bool {
+        let mut statements = service.requests().filter_map(|(.., request)| request.sql());
+        statements.any(|(database, statement)| {
+            let mut tables = totalled_in_subqueries(statement).into_iter();
+            tables.any(|table| self.has_grown(Relation::Table { database, table }, watch.new_at))
+        })
+    }
+
+    fn has_grown(&self, table: Relation, since: EventId) -> bool {
+        self.facts_since(table, since).any(|fact| fact.change == Change::Insert)
     }
 
     /// The actions that have been repeated up to now.
@@ -362,6 +380,21 @@ impl World {
             lasts_until: (!watch.is_endless).then_some(self.now),
         })
     }
+}
+
+fn totalled_in_subqueries(statement: &Statement) -> Vec<u16> {
+    let (mut tables, mut open) = (Vec::new(), statement.selects());
+    while let Some(select) = open.pop() {
+        open.extend(select.selects());
+        for item in &select.items.exprs {
+            item.visit(&mut |part| {
+                if matches!(part, Expr::Aggregate(Aggregate::Count | Aggregate::Sum, _)) {
+                    tables.extend(select.tables());
+                }
+            });
+        }
+    }
+    tables
 }
 
 /// The lines in which a timer adds something before it has read or decided anything.
