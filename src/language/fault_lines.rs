@@ -54,6 +54,23 @@ impl Split<'_> {
     }
 }
 
+/// The lines that stay the same when faults are added, moved or removed. The first fault can bring a blank line above the promises.
+pub(crate) fn design_lines(text: &str) -> Vec<&str> {
+    let without_faults = Split {
+        faults: Vec::new(),
+        ..split(text)
+    };
+    let home = without_faults.home();
+    let mut lines = without_faults.others;
+    let above = lines[..home]
+        .iter()
+        .rposition(|line| !line.trim_start().starts_with("--"));
+    if let Some(blank) = above.filter(|index| lines[*index].trim().is_empty()) {
+        lines.remove(blank);
+    }
+    lines
+}
+
 /// Joins lines to a text, with each fault line after the given number of `others`, or at the end.
 pub fn join<'a>(others: &[&str], faults: impl IntoIterator<Item = (usize, &'a str)>) -> String {
     let mut text = String::new();

@@ -236,3 +236,12 @@ fn a_picture_waits_for_no_search_and_gains_the_count() {
     let work = work_of(|| until(&mut model, has_count));
     assert!(5 * work < sweep, "{work} of {sweep}");
 }
+
+#[test]
+fn the_first_crash_of_a_text_keeps_its_count() {
+    let mut model = opened(JOBS);
+    let count = view(&model).verdict.design.count.clone();
+    update(&mut model, ResultMessage::Accept(AdviceAction::ShowFailure));
+    assert!(model.session.text.contains("\n\ncrash"));
+    assert_eq!(view(&model).verdict.design.count, count);
+}

@@ -226,8 +226,8 @@ fn a_report_keeps_the_whole_uuid() {
 fn the_count_names_places_in_the_program() {
     let design = view(&opened(SPRING)).verdict.design.clone();
     assert_eq!(
-        design.warning,
-        "But a crash does harm after 2 steps in payment-service."
+        design.count,
+        "a crash does harm in payment-service after the call to stripe or after the insert into payments"
     );
 }
 

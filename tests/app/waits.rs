@@ -180,7 +180,7 @@ fn a_large_design_has_its_count_before_its_doubts_and_is_not_green_yet() {
 }
 
 #[test]
-fn fix_it_shows_each_offer_when_it_is_confirmed_and_only_appends() {
+fn fix_it_shows_each_offer_early_and_only_appends() {
     let mut model = opened(SLOW_FIX);
     update(&mut model, ResultMessage::Accept(AdviceAction::ShowChanges));
     let changes = |model: &Model| model.result.changes_view(&model.session);
@@ -200,7 +200,14 @@ fn fix_it_shows_each_offer_when_it_is_confirmed_and_only_appends() {
     while shown.progress.is_some() {
         update(&mut model, PageMessage::NextSlice);
         let now = changes(&model);
-        assert!(now.list.starts_with(&shown.list));
+        assert!(now.list.len() >= shown.list.len());
+        for (before, after) in shown.list.iter().zip(&now.list) {
+            assert_eq!((&before.name, &before.difference), (&after.name, &after.difference));
+            assert!(
+                before.counts.is_empty() || before == after,
+                "a checked offer stays as it is"
+            );
+        }
         shown = now;
     }
     assert!(shown.list.len() > 1);

@@ -381,7 +381,7 @@ fn run_of(name: &str, lines: &str) -> (Option<i32>, String) {
 fn the_exit_status_tells_broken_from_not_hit_nothing_promised_and_unknown() {
     const SENT: &str = "promise one mail for each b.q matching effect.id = cause.id\n";
     let cases = [
-        (SENT.to_owned(), 0, "Healthy. All promises hold. 1 call to mail"),
+        (SENT.to_owned(), 0, "without a crash: All promises hold. 1 call to mail"),
         (format!("crash after S.publish-q.1\n{SENT}"), 1, "Lost. "),
         (format!("{SENT}expect lost\n"), 1, "Expected lost, came out healthy."),
         (format!("crash after S.publish-q.1\n{SENT}expect lost\n"), 1, "Lost. "),

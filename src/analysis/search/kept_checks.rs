@@ -35,7 +35,7 @@ impl CheckKey {
     fn new(text: &str, scenario: &Scenario, faults: &[Fault]) -> CheckKey {
         let steps = scenario.program.services.iter().flat_map(|service| service.requests());
         CheckKey {
-            text_without_faults: fault_lines::split(text).others.concat().trim_end().to_owned(),
+            text_without_faults: fault_lines::design_lines(text).concat().trim_end().to_owned(),
             step_lines: steps.map(|(_, line, _)| line).collect(),
             standing: kept_in_sweeps(faults),
             allows_missed_faults: false,

@@ -28,7 +28,7 @@ pub struct DesignSweep {
 impl DesignSweep {
     /// Computes one slice of the check of this design. Returns the result at its end.
     pub(super) fn advance(job: &StagedCheck, loaded: &LoadedScenario) -> Option<DesignSweep> {
-        let is_over = is_left_open(job) || job.advance(CheckStage::Whole, SLICE);
+        let is_over = needs_no_more(job) || job.advance(CheckStage::Whole, SLICE);
         let check = job.whole();
         let sweep = check.partial_sweep();
         is_over.then(|| DesignSweep {
@@ -65,11 +65,13 @@ impl DesignSweep {
 }
 
 /// A large design is compared only if its sweep was begun elsewhere, as that of the open design or of an offer.
-fn is_left_open(job: &StagedCheck) -> bool {
+/// If it fails, it does not wait for its assumptions.
+fn needs_no_more(job: &StagedCheck) -> bool {
     let check = job.whole();
     let sweep = check.partial_sweep();
     let is_large = sweep.points.len() > KEPT_MAX || !sweep.is_within(SWEEP_EVENTS_MAX);
-    is_large && check.tally().singles == 0
+    let has_failed = check.sweep().is_some() && check.verdict().kind().is_some();
+    is_large && (check.tally().singles == 0 || has_failed)
 }
 
 fn is_at(crash: &SweptPoint, point: &Point) -> bool {

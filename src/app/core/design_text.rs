@@ -9,10 +9,10 @@ use std::rc::Rc;
 /// The texts differ in fault lines at most.
 pub fn same_design(one: &str, other: &str) -> bool {
     one == other
-        || may_differ_in_faults(one, other) && fault_lines::split(one).others == fault_lines::split(other).others
+        || may_differ_in_faults(one, other) && fault_lines::design_lines(one) == fault_lines::design_lines(other)
 }
 
-/// False if the first different line is neither a fault line nor below one. This spares reading both texts for each typed letter.
+/// False if the first different line is not blank, no fault line and not below one. This spares reading both texts for each typed letter.
 fn may_differ_in_faults(one: &str, other: &str) -> bool {
     let same = one
         .lines()
@@ -20,6 +20,9 @@ fn may_differ_in_faults(one: &str, other: &str) -> bool {
         .take_while(|(one, other)| one == other)
         .count();
     [one, other].iter().any(|text| {
+        if text.lines().nth(same) == Some("") {
+            return true;
+        }
         let sections = text
             .lines()
             .take(same + 1)

@@ -133,11 +133,7 @@ fn a_diagram_becomes_a_sound_design_and_a_comment() {
             page.wait_for_text(&format!("{switch} b"), "on").await;
         }
         page.wait_for_text(".verdict-design", "2 of 15").await;
-        if page
-            .value("!!document.querySelector('.verdict.tone-healthy')")
-            .await
-            == json!(true)
-        {
+        if page.value("!!document.querySelector('.verdict.tone-healthy')").await == json!(true) {
             page.click(".verdict-action .offer").await;
         }
         page.press("Fix it").await;
