@@ -150,7 +150,7 @@ fn is_blank(line: &str) -> bool {
     line.trim().is_empty()
 }
 
-fn is_comment(line: &str) -> bool {
+pub(super) fn is_comment(line: &str) -> bool {
     line.trim_start().starts_with("--")
 }
 

@@ -62,9 +62,7 @@ pub(crate) fn design_lines(text: &str) -> Vec<&str> {
     };
     let home = without_faults.home();
     let mut lines = without_faults.others;
-    let above = lines[..home]
-        .iter()
-        .rposition(|line| !line.trim_start().starts_with("--"));
+    let above = lines[..home].iter().rposition(|line| !edit::is_comment(line));
     if let Some(blank) = above.filter(|index| lines[*index].trim().is_empty()) {
         lines.remove(blank);
     }

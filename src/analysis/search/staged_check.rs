@@ -10,7 +10,7 @@ use std::fmt;
 use std::rc::Rc;
 
 /// A sweep with no more events in all is over before anybody waits for it.
-const SHORT_SWEEP_EVENTS: usize = 5_000;
+const INSTANT_SWEEP_EVENTS: usize = 5_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum CheckStage {
@@ -41,7 +41,7 @@ enum FirstVisits {
 impl StagedCheck {
     pub fn new(whole: DesignCheck) -> StagedCheck {
         let sweep = whole.partial_sweep();
-        let first_visits = match sweep.is_endless || sweep.short.is_some() || sweep.is_within(SHORT_SWEEP_EVENTS) {
+        let first_visits = match sweep.is_endless || sweep.short.is_some() || sweep.is_within(INSTANT_SWEEP_EVENTS) {
             true => FirstVisits::Skipped,
             false => FirstVisits::Planned,
         };

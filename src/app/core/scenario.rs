@@ -204,6 +204,11 @@ impl LoadedScenario {
         Title::of(&self.text, &self.scenario, &self.bare_faults(), language)
     }
 
+    /// Reads the text again, because `scenario` keeps its old faults after a drag.
+    pub(crate) fn current_scenario(&self) -> Rc<Scenario> {
+        load::read(&self.text).map_or_else(|_| self.scenario.clone(), Rc::new)
+    }
+
     pub fn program(&self) -> &Rc<Program> {
         &self.scenario.program
     }

@@ -4,7 +4,6 @@
 use super::design::DesignState;
 use crate::analysis::edits::early_search::{EarlySearch, ListedOffer, OfferState};
 use crate::analysis::edits::{DiffLine, Offer, OfferKind};
-use crate::analysis::load;
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::slices::{SLICE, Sliced};
 use crate::app::run_view::design_summary::{DesignSummary, OutcomeTone};
@@ -119,8 +118,7 @@ impl ChangesState {
     pub fn advance(&mut self, session: &Session) {
         let loaded = &session.loaded;
         let Some(search) = self.search.clone().filter(|_| self.is_of(session)) else {
-            // After a drag the loaded scenario has the faults of before.
-            let scenario = load::read(&loaded.text).map_or_else(|_| loaded.scenario.clone(), Rc::new);
+            let scenario = loaded.current_scenario();
             *self = ChangesState {
                 text: Some(loaded.text.clone()),
                 search: Some(Sliced::new(EarlySearch::new(&loaded.text, &scenario, &session.checks))),

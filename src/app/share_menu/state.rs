@@ -2,7 +2,6 @@
 
 use super::change::OpenedDesign;
 use super::drawings::Drawings;
-use crate::analysis::load;
 use crate::analysis::search::CheckStage;
 use crate::app::core::carried;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
@@ -126,11 +125,9 @@ impl ShareMenuState {
 
 fn task(session: &Session) -> AnswerTask {
     let loaded = &session.loaded;
-    // After a drag the loaded scenario has the faults of before.
-    let scenario = load::read(&loaded.text).map(Rc::new);
     let answer = Answer {
         text: loaded.text.to_string(),
-        scenario: scenario.unwrap_or_else(|_| loaded.scenario.clone()),
+        scenario: loaded.current_scenario(),
         trace: loaded.run.trace.clone(),
         assessment: loaded.run.assessment.clone(),
         undisturbed: loaded.undisturbed.clone(),

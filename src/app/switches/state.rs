@@ -81,7 +81,7 @@ impl SwitchesState {
     pub fn advance_trials(&mut self, session: &Session) {
         match &mut self.featured {
             Some(featured) if self.open.is_some() || self.shows_all => featured.settle(),
-            // So many trials would push the designs of the reader out of the kept checks.
+            // Trials bypass the session's cache, because they would evict the user's designs.
             Some(featured) => featured.advance(&KeptChecks::new(session.checks.limits)),
             None => {}
         }

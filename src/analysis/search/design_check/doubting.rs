@@ -50,6 +50,11 @@ impl Doubting {
             of_copy: None,
         }
     }
+
+    /// True while a promise, or a line that stores JSON, has been used in no run.
+    fn needs_more_runs(&self) -> bool {
+        !self.is_owing || !self.unused.is_empty() || self.invalid_json.has_unseen_lines()
+    }
 }
 
 impl DesignCheck {
@@ -114,11 +119,7 @@ impl DesignCheck {
 
     /// Finds out which promises have something to check after the crash at a point, and which JSON is stored then.
     pub(super) fn note_usage(&mut self, point: usize) {
-        let Some(doubting) = self
-            .doubting
-            .as_mut()
-            .filter(|own| !own.is_owing || !own.unused.is_empty() || own.invalid_json.has_unseen_lines())
-        else {
+        let Some(doubting) = self.doubting.as_mut().filter(|doubting| doubting.needs_more_runs()) else {
             return;
         };
         let scenario = &self.subject.scenario;

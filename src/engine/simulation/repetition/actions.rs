@@ -145,7 +145,7 @@ impl Kernel<'_> {
                     .queue(queue)
                     .present()
                     .take(ACTIONS_MIN)
-                    .find(|own| own.number == message);
+                    .find(|stored| stored.number == message);
                 let work = stored.map(|stored| RepeatedWork::Delivered(queue, stored.row.clone()));
                 self.world.note_action(signature(&(queue, message)), instance, work);
                 if self.program.queues[usize::from(queue)].rules.attempts.is_some() {
