@@ -21,7 +21,10 @@ const FAILING = [
   'tests/fixtures/size/spring-kafka-stripe',
   ...TEMPLATES,
 ];
-const ENDLESS = [`${WAITS}/sqs-no-ack`, `${WAITS}/no-commit`, 'tests/fixtures/public-reports/fetch-outlasts-visibility'];
+const ENDLESS = [
+  ...['sqs-no-ack', 'no-commit', 'continue-skips-mark', 'error-history', 'mails-again', 'long-job-no-ack'].map((name) => `${WAITS}/${name}`),
+  'tests/fixtures/public-reports/fetch-outlasts-visibility',
+];
 
 /** @param {string} path */
 const textOf = (path) => readFileSync(`${path}.crash`, 'utf8');
