@@ -25,6 +25,10 @@ doubt-calls = { $place } bekommt { $found ->
     [one] 1 Aufruf
    *[other] { $found } Aufrufe
 } statt { $usual }
+doubt-exceeded-limit = das Versprechen `at most { $allowed }` wird verletzt ({ $place }: { $found ->
+    [one] 1 Eintrag
+   *[other] { $found } Einträge
+})
 doubt-other-entries = { $place } hat am Ende andere Einträge
 doubt-endless = die Arbeit endet nie
 
@@ -61,6 +65,7 @@ design-owes-nothing = Mit den Störungen des Textes haben die Versprechen in kei
 design-variants-untried = Der Entwurf ist groß, deshalb wurde die Suche nach Zweifeln nicht beendet.
 design-points-untried = Der Entwurf ist groß, deshalb hat diese Prüfung nicht alle Absturzstellen ausprobiert.
 design-doubts-of-copy = Zweifel wurden auch in einer Kopie mit höchstens zwei Eingaben und zwei Instanzen je Art gesucht.
+design-ignored-counters = Zähler, die die Suche nach Zweifeln ignoriert, weil ihre Namen auf Versuche oder Versionen deuten: `{ $counters }`. Wenn es auf so einen Wert ankommt, schreibe ein Versprechen dafür.
 design-seeking-doubts = Die Suche nach Zweifeln läuft …
 design-doubts = { $count ->
     [one] mit einem Zweifel
@@ -87,6 +92,15 @@ doubt-other-pass = dem nächsten Vorgang
 doubt-if-slow = { $who } { $place } { $time } lang aufgehalten und von { $passer } überholt wird
 doubt-if-second-copy = die Queue eine Nachricht ein zweites Mal zustellt, während { $who } noch an der ersten arbeitet
 doubt-if-refusal = { $who } { $place } einen Fehler bekommt und sein `on error` läuft
+
+## Woher eine zweite Kopie kommt
+
+copy-from-sqs = Eine Standard-Queue von SQS erzeugt solche Kopien ohne jeden Fehler.
+copy-from = So eine Kopie entsteht, wenn { $condition }.
+copy-from-either = So eine Kopie entsteht, wenn { $one } oder wenn { $other }.
+copy-if-sent-again = ein Sender oder Relay erneut sendet
+copy-if-lease-ends = die Lease während der Arbeit abläuft
+copy-if-connection-ends = der Empfänger während der Arbeit seine Verbindung verliert
 
 ## Die zwei Antworten auf eine Abweichung
 

@@ -34,6 +34,11 @@ doubt-calls = { $place } gets { $found ->
     [one] 1 call
    *[other] { $found } calls
 } instead of { $usual }
+# Arguments: $allowed, $found, $place
+doubt-exceeded-limit = the promise `at most { $allowed }` breaks with { $found ->
+    [one] 1 entry
+   *[other] { $found } entries
+} in { $place }
 doubt-other-entries = { $place } ends with other entries
 doubt-endless = the work never ends
 
@@ -83,6 +88,7 @@ design-owes-nothing = With the faults of the text, no run gives the promises any
 design-variants-untried = The design is large, so the search for doubts was not completed.
 design-points-untried = The design is large, so this check did not try all crash points.
 design-doubts-of-copy = Doubts were also sought in a copy with at most two inputs and two instances of each kind.
+design-ignored-counters = Counters that the search for doubts ignores, because their names suggest attempts or versions: `{ $counters }`. If such a value matters, write a promise about it.
 design-seeking-doubts = Looking for doubts …
 design-doubts = { $count ->
     [one] with a doubt
@@ -113,6 +119,16 @@ doubt-if-slow = { $passer } passes { $who }, which is held up for { $time } { $p
 doubt-if-second-copy = the queue delivers a second copy of a message while { $who } works on the first
 # Arguments: $place, $who
 doubt-if-refusal = { $who } gets an error { $place }, and its `on error` runs
+
+## Where a second copy comes from
+
+copy-from-sqs = A standard queue of SQS makes such copies without any failure.
+copy-from = Such a copy comes when { $condition }.
+# Arguments: $one, $other
+copy-from-either = Such a copy comes when { $one }, or when { $other }.
+copy-if-sent-again = a sender or relay publishes again
+copy-if-lease-ends = the lease ends during the work
+copy-if-connection-ends = the receiver loses its connection during the work
 
 ## The two answers to a difference
 

@@ -15,6 +15,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 mod comparison;
+mod copy_source;
 mod crash_harm;
 mod crash_sweep;
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]

@@ -8,6 +8,7 @@ mod mutations;
 mod new_ids;
 mod properties;
 mod races;
+mod respelled_races;
 mod runs;
 mod timings;
 

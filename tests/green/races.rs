@@ -68,7 +68,7 @@ fn sound_designs_stay_green() {
         ),
         changed("shared-row", "Stock x2", "Stock"),
         changed("one-deposit", ":a.balance +", "balance +"),
-        changed("check-then-insert", " like sqs", ""),
+        changed("check-then-insert", "Worker x2", "Worker"),
         changed(
             "mark-wider-than-read",
             "update outbox set sent_at = now() where sent_at is null",

@@ -3,15 +3,16 @@
 //! A doubt is never a guess. It has a run that shows it, or the line that it is about. It changes no verdict.
 
 use super::comparison::{Change, Difference};
+use super::copy_source::CopySource;
 use crate::analysis::describe;
 use crate::analysis::translated::Translated;
 use crate::analysis::verdict::label::quoted;
-use crate::analysis::verdict::{self, Finding, Verdict};
+use crate::analysis::verdict::{self, Finding, FindingDetails, Verdict};
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Name, Value};
 use crate::language::edit;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Fault, Point, Program, Relation, Scenario, Side};
+use crate::model::program::{Fault, FindingKind, Point, Program, Relation, Scenario, Side};
 
 /// The restart of a deployment that hangs.
 pub(super) const LONG_RESTART: i64 = 600_000;
@@ -29,6 +30,8 @@ pub(crate) struct Doubt {
     pub text: Option<String>,
     /// Empty unless it is about a difference. Its subject is then the list of their places.
     pub differences: Vec<Difference>,
+    /// The way in which its run breaks a promise, if it is about that.
+    pub(super) breach: Option<FindingKind>,
     sentence: Translated,
     /// The conditions of a run with a slow step that shows this harm.
     race: Option<Translated>,
@@ -59,7 +62,7 @@ pub(super) enum Case {
         passer: String,
         has_second_item: bool,
     },
-    SecondCopy,
+    SecondCopy(CopySource),
     Refusal,
 }
 
@@ -86,6 +89,7 @@ impl Doubt {
             fault: None,
             text: None,
             race: None,
+            breach: None,
             differences: Vec::new(),
             sentence: Translated::new(sentence),
         }
@@ -111,13 +115,21 @@ impl Doubt {
         };
         let sentence = |language| {
             let condition = condition(language);
-            match holds {
+            let doubt = match holds {
                 true => texts::doubt_run(language, &condition, &harm.clause(scenario, language)),
                 false => texts::doubt_without_promise(language, &condition, &harm.clause(scenario, language)),
+            };
+            match case {
+                Case::SecondCopy(source) => format!("{doubt} {}", source.sentence(language)),
+                _ => doubt,
             }
         };
         Doubt {
             kind: case.name(),
+            breach: match harm {
+                Harm::Breach(finding) => Some(finding.kind),
+                Harm::Differences(_) | Harm::Endless => None,
+            },
             race: matches!(case, Case::SlowStep { .. }).then(|| Translated::new(condition)),
             subject: harm.subject(scenario),
             line,
@@ -154,14 +166,20 @@ impl Doubt {
         self.race = Some(race.clone());
     }
 
-    /// True if each of its places has one of these doubts already. A table stands for its columns.
+    /// True if both have one kind and subject, and both or neither break a promise.
+    pub(super) fn repeats(&self, other: &Doubt) -> bool {
+        self.kind == other.kind && self.subject == other.subject && self.breach.is_some() == other.breach.is_some()
+    }
+
+    /// True if these doubts show the same kind of harm at each of its places. A table stands for its columns.
     pub(super) fn is_covered_by(&self, others: &[Doubt]) -> bool {
         let is_within = |part: &str, whole: &str| {
             part.strip_prefix(whole)
                 .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
         self.subject.split(", ").all(|place| {
-            let mut known = others.iter().flat_map(|other| other.subject.split(", "));
+            let alike = others.iter().filter(|other| other.breach == self.breach);
+            let mut known = alike.flat_map(|other| other.subject.split(", "));
             known.any(|known| is_within(place, known) || is_within(known, place))
         })
     }
@@ -179,7 +197,7 @@ impl Case {
             Case::SecondItem | Case::CloseItems => "second-item",
             Case::LongRestart(_) => "long-restart",
             Case::SlowStep { .. } => "slow-step",
-            Case::SecondCopy => "second-copy",
+            Case::SecondCopy(_) => "second-copy",
             Case::Refusal => "refusal",
             Case::CrashDuringCall => "crash-during-call",
             Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) | Case::PartitionOrder(_) => "order",
@@ -190,7 +208,7 @@ impl Case {
 
     fn clause(&self, language: Language) -> Option<String> {
         Some(match self {
-            Case::AsWritten | Case::LongRestart(_) | Case::CrashDuringCall | Case::SecondCopy | Case::Refusal => {
+            Case::AsWritten | Case::LongRestart(_) | Case::CrashDuringCall | Case::SecondCopy(_) | Case::Refusal => {
                 return None;
             }
             Case::SlowStep { has_second_item, .. } => has_second_item
@@ -272,6 +290,10 @@ impl Harm<'_> {
     fn clause(&self, scenario: &Scenario, language: Language) -> String {
         let program = &scenario.program;
         match self {
+            Harm::Breach(finding) if let FindingDetails::Size { found, allowed } = &finding.details => {
+                let place = describe::relation(program, finding.subject.relation, language);
+                texts::doubt_exceeded_limit(language, allowed, found, &place)
+            }
             Harm::Breach(finding) if finding.subject.row.is_none() => {
                 let place = describe::relation(program, finding.subject.relation, language);
                 texts::doubt_broken_promise(language, &place, &Verdict::Broken(finding.kind).word(language))

@@ -9,10 +9,8 @@ use crate::model::expression::Failure;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{FaultKind, Program, Relation, Request, StepId, TriggerKind};
 
-/// True for a queue that keeps single messages until they are acknowledged. A log and a subject without storage do not.
 fn stores_messages(program: &Program, queue: u16) -> bool {
-    let rules = &program.queues[usize::from(queue)].rules;
-    rules.partitions.is_none() && !rules.at_most_once
+    program.queues[usize::from(queue)].rules.stores_messages()
 }
 
 fn may_reorder(program: &Program, queue: u16) -> bool {

@@ -79,6 +79,11 @@ pub struct QueueRules {
 }
 
 impl QueueRules {
+    /// True for a queue that keeps single messages until they are acknowledged. A log and a subject without storage do not.
+    pub(crate) fn stores_messages(&self) -> bool {
+        self.partitions.is_none() && !self.at_most_once
+    }
+
     /// Effect of an ack, nack or extension with the handle of an ended delivery.
     pub fn stale_handle(&self) -> StaleHandle {
         self.stale.unwrap_or_default()

@@ -2,25 +2,25 @@
 //!
 //! The analysis ignores the order of statements, and joins all fields that have the same name. Only `uuid_order` keeps them apart.
 
+mod item_ids;
 mod mask_rules;
 mod reader;
 mod uuid_order;
 
+pub(crate) use item_ids::ItemIds;
+pub(crate) use mask_rules::MaskRules;
 pub(crate) use uuid_order::ordered_uuids;
 
-pub(crate) use mask_rules::MaskRules;
-
-use super::{Program, Relation};
+use super::{Program, Relation, Request, Service};
 use crate::base::sorting::Inserting;
-use crate::base::value::Name;
+use crate::base::value::{Name, Value};
 use crate::model::expression::Slot;
 use std::collections::BTreeSet;
 
 /// Words in the names of counters that only record how often work was begun.
-const ATTEMPT_WORDS: [&str; 13] = [
+const ATTEMPT_WORDS: [&str; 12] = [
     "attempt",
     "attempts",
-    "deliveries",
     "epoch",
     "fence",
     "fencing",
@@ -53,6 +53,10 @@ pub(crate) enum Holder {
     Generator,
     /// Sequences, positions in a log, and the count of deliveries.
     Numbering,
+    /// The count of deliveries of the message that a variable may hold.
+    DeliveriesOf(Box<Holder>),
+    /// A value that is written out. Only `item_ids` has this holder.
+    Literal(Value),
     /// A field of the rows, messages or JSON in another holder. Only `uuid_order` has this holder and the next two.
     FieldOf(Box<Holder>, Name),
     /// The messages of a queue.
@@ -117,15 +121,37 @@ impl ValueFlow {
 
     /// Returns the holders whose values may differ between two correct runs: times, generated ids, names of processes, and counts of attempts.
     pub fn bookkeeping(&self, program: &Program) -> BTreeSet<Holder> {
-        let increments = self
-            .assignments
-            .iter()
-            .filter(|assignment| assignment.transfer == Transfer::Increment);
-        let attempts = increments.filter(|increment| self.counts_attempts(&increment.to, program));
-        let sources = [Holder::Clock, Holder::Uuid, Holder::Generator, Holder::Numbering];
-        let sources = attempts.map(|own| own.to.clone()).chain(sources);
+        let mut sources = self.attempt_counters(program);
+        sources.extend([Holder::Clock, Holder::Uuid, Holder::Generator, Holder::Numbering]);
         // A total stays a result, whatever is added to it.
-        self.reached(sources.inserted(), |transfer| transfer != Transfer::Accumulation)
+        self.reached(sources, |transfer| transfer != Transfer::Accumulation)
+    }
+
+    /// The columns and message fields that are bookkeeping because of a counter's name, as `db.outbox.attempts`.
+    pub fn ignored_counters(&self, program: &Program) -> BTreeSet<String> {
+        let counters = self.reached(self.attempt_counters(program), |transfer| transfer == Transfer::Copy);
+        let mut places = BTreeSet::new();
+        for counter in &counters {
+            let relations = match counter {
+                Holder::Column(relation, _) => vec![*relation],
+                Holder::Field(name) => queues_with_field(program, name),
+                _ => continue,
+            };
+            let name = counter.name(program).unwrap_or_default();
+            for relation in relations {
+                places.insert(format!("{}.{name}", program.relation_name(relation)));
+            }
+        }
+        places
+    }
+
+    fn attempt_counters(&self, program: &Program) -> BTreeSet<Holder> {
+        self.assignments
+            .iter()
+            .filter(|assignment| assignment.transfer == Transfer::Increment)
+            .map(|increment| increment.to.clone())
+            .filter(|counter| self.counts_attempts(counter, program))
+            .inserted()
     }
 
     fn counts_attempts(&self, counter: &Holder, program: &Program) -> bool {
@@ -217,6 +243,18 @@ impl ValueFlow {
             }
         }
     }
+}
+
+fn queues_with_field(program: &Program, field: &Name) -> Vec<Relation> {
+    let mut queues = Vec::new();
+    for (.., request) in program.services.iter().flat_map(Service::requests) {
+        if let Request::Publish { fields, .. } = request
+            && fields.iter().any(|(name, _)| name == field)
+        {
+            queues.extend(program.written_by(request));
+        }
+    }
+    queues
 }
 
 impl Holder {

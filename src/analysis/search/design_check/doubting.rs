@@ -14,6 +14,7 @@ use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::engine::simulation::{end_of, run};
 use crate::language::{outline::Outline, parse_if_valid};
+use crate::model::program::value_flow::ValueFlow;
 use crate::model::program::{Fault, FindingKind, RESTART_DEFAULT, Scenario};
 use std::rc::Rc;
 
@@ -27,6 +28,8 @@ pub(super) struct Doubting {
     /// Lines of the promises that have checked nothing in any run.
     unused: Vec<u32>,
     invalid_json: InvalidJson,
+    /// The counters that were not compared, because of their names.
+    pub ignored_counters: Vec<String>,
     /// False as long as the faults of the text have left every run without anything to promise.
     pub is_owing: bool,
     /// Work of the check when the first variant was begun.
@@ -44,6 +47,7 @@ impl Doubting {
             found: Vec::new(),
             unused: Vec::new(),
             invalid_json: InvalidJson::default(),
+            ignored_counters: Vec::new(),
             is_owing: true,
             began: None,
             is_cut: false,
@@ -60,6 +64,7 @@ impl Doubting {
 impl DesignCheck {
     /// Plans the trials, and the runs that show whether each promise is used.
     pub(super) fn plan_doubts(&mut self) {
+        self.note_ignored_counters();
         let holds = self.verdict().is_healthy();
         let Some(doubting) = self.doubting.as_mut().filter(|_| holds) else {
             return;
@@ -98,6 +103,14 @@ impl DesignCheck {
         self.variants.push_back(Variant::Probes);
     }
 
+    fn note_ignored_counters(&mut self) {
+        let may_pass = matches!(self.verdict(), Verdict::Healthy | Verdict::NothingPromised);
+        if let Some(doubting) = self.doubting.as_mut().filter(|_| may_pass) {
+            let program = &self.subject.scenario.program;
+            doubting.ignored_counters = Vec::from_iter(ValueFlow::of(program).ignored_counters(program));
+        }
+    }
+
     pub(super) fn plan_probes(&mut self) {
         let (Some(doubting), Some(comparison)) = (&self.doubting, &self.sweep.comparison) else {
             return;
@@ -108,12 +121,12 @@ impl DesignCheck {
     }
 
     pub(super) fn run_probe(&mut self, probe: &Probe) {
-        let doubt = probe.doubt(
+        let doubts = probe.doubts(
             &self.subject.options.tolerance.findings,
             self.line_of(&probe.fault).unwrap_or(1),
         );
         if let Some(doubting) = &mut self.doubting {
-            doubting.found.extend(doubt);
+            doubting.found.extend(doubts.unwrap_or_default());
         }
     }
 
@@ -217,7 +230,7 @@ impl DesignCheck {
             .or_else(|| Some(requests.find(|(step, ..)| *step == id.step)?.1))
     }
 
-    /// The doubts so far: spellings, which may explain the others, then variants, differences, unused promises and probes.
+    /// The doubts so far: spellings, which may explain the others, then broken promises, then the rest.
     /// A design that breaks a promise, or has no result, has none.
     pub(crate) fn doubts(&self) -> Vec<Doubt> {
         let has_asked_copy = self
@@ -231,6 +244,7 @@ impl DesignCheck {
         let scenario = &*self.subject.scenario;
         let mut doubts = misleading_spellings(&scenario.program);
         doubts.extend(doubting.invalid_json.doubts.iter().cloned());
+        let spellings = doubts.len();
         add_new(&mut doubts, &doubting.found);
         doubts.extend(self.tally().differences.iter().map(|(crash, differences)| {
             let (written, harm) = (
@@ -253,25 +267,11 @@ impl DesignCheck {
             })
         }));
 
-        // Baselines hold the other doubts, so these add only new subjects. One that breaks a promise comes before a difference.
-        let mut last = Vec::from_iter(
-            doubting
-                .found
-                .iter()
-                .chain(doubting.of_copy.iter().flatten())
-                .filter(|doubt| doubt.is_without_crash()),
-        );
-        last.sort_shared_by_key(|doubt| !doubt.differences.is_empty());
-        for doubt in last {
-            if !doubt.is_covered_by(&doubts) {
-                doubts.push(doubt.clone());
-            } else if let Some(known) = doubts
-                .iter_mut()
-                .find(|known| known.subject == doubt.subject && !known.is_without_crash())
-            {
-                known.add_race(doubt);
-            }
+        let found = doubting.found.iter().chain(doubting.of_copy.iter().flatten());
+        for doubt in found.filter(|doubt| doubt.is_without_crash()) {
+            add_probed(&mut doubts, doubt);
         }
+        doubts[spellings..].sort_shared_by_key(|doubt| doubt.breach.is_none());
         doubts
     }
 
@@ -282,11 +282,23 @@ impl DesignCheck {
 
 fn add_new(doubts: &mut Vec<Doubt>, others: &[Doubt]) {
     for doubt in others.iter().filter(|doubt| !doubt.is_without_crash()) {
-        if doubts
-            .iter()
-            .all(|known| (known.kind, &known.subject) != (doubt.kind, &doubt.subject))
-        {
+        if !doubts.iter().any(|known| doubt.repeats(known)) {
             doubts.push(doubt.clone());
         }
+    }
+}
+
+/// Baselines hold the other doubts, so a probe adds only new harm. A difference and a broken promise never stand for each other.
+fn add_probed(doubts: &mut Vec<Doubt>, doubt: &Doubt) {
+    if doubts.iter().any(|known| doubt.repeats(known)) {
+        return;
+    }
+    if !doubt.is_covered_by(doubts) {
+        return doubts.push(doubt.clone());
+    }
+
+    let mut with_crash = doubts.iter_mut().filter(|known| !known.is_without_crash());
+    if let Some(known) = with_crash.find(|known| known.subject == doubt.subject && known.breach == doubt.breach) {
+        known.add_race(doubt);
     }
 }

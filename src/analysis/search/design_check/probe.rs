@@ -2,17 +2,19 @@
 
 use super::trials::limits_only_effects;
 use crate::analysis::search::comparison::{Comparison, Difference};
+use crate::analysis::search::copy_source::CopySource;
 use crate::analysis::search::doubt::{Case, Doubt, Harm};
 use crate::analysis::search::events_with_fault;
-use crate::analysis::verdict::{Finding, OtherRuns, Tolerance, conclude};
+use crate::analysis::verdict::{Finding, OtherRuns, Tolerance, conclude, judge};
 use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{Ended, EventKind};
-use crate::engine::simulation::{Pass, Trace, World, end_of, run};
+use crate::engine::simulation::{Pass, Trace, World, beyond_until, end_of, run};
+use crate::language::{edit, parse_if_valid};
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Fault, FindingKind, Request, Scenario, StepId, StepName};
+use crate::model::program::{Fault, FindingKind, Relation, Request, Scenario, StepId, StepName};
 use std::rc::Rc;
 
-/// The text of the design, or one with a second item.
+/// The text of the design, or one with a second item or a delay.
 pub(super) struct ProbedText {
     pub text: Rc<str>,
     pub scenario: Rc<Scenario>,
@@ -39,6 +41,15 @@ pub(super) enum ProbeStandard {
     },
 }
 
+/// The end of a run with one more fault.
+struct ProbedEnd {
+    world: World,
+    /// The worst finding, except for one that belongs into `excess`.
+    breach: Option<Finding>,
+    /// A lasting breach of an `at most N` whose entries can also go away, as with a `where`.
+    excess: Option<Finding>,
+}
+
 impl ProbedText {
     pub fn trace(&self) -> &Trace {
         self.comparison.trace()
@@ -54,6 +65,22 @@ impl ProbedText {
         step_name(self.trace(), event)
     }
 
+    /// The text with one more fault line. `None` if that breaks a promise.
+    pub fn with_harmless_fault(&self, fault: &Fault) -> Option<ProbedText> {
+        let (text, _) = edit::insert(&self.text, fault);
+        let scenario = Rc::new(parse_if_valid(&text)?);
+        let trace = run(&scenario.program, &self.faults_with(fault), self.events_max());
+        if !trace.can_be_swept() || !judge(&scenario, &trace.last).is_empty() {
+            return None;
+        }
+        Some(ProbedText {
+            text: text.into(),
+            comparison: Rc::new(Comparison::new(&scenario, trace, self.events_max())),
+            scenario,
+            has_second_item: self.has_second_item,
+        })
+    }
+
     fn faults_with(&self, fault: &Fault) -> Vec<Fault> {
         [self.trace().faults(), std::slice::from_ref(fault)].concat()
     }
@@ -62,22 +89,19 @@ impl ProbedText {
         events_with_fault(self.trace().last.event_count())
     }
 
-    /// The end with one more fault, and its worst finding. `None` if the fault does not strike, or the run has no end.
-    fn end_with(&self, fault: &Fault, tolerated: &[FindingKind]) -> Option<(World, Option<Finding>)> {
+    /// `None` if the fault does not strike, or the run has no end.
+    fn end_with(&self, fault: &Fault, tolerated: &[FindingKind]) -> Option<ProbedEnd> {
         let faults = self.faults_with(fault);
         let (world, ended) = end_of(&self.scenario.program, &faults, self.events_max());
         if ended == Ended::Bound || world.strikes().last() != Some(true) {
             return None;
         }
 
-        let mut tolerance = Tolerance {
+        let tolerance = Tolerance {
             findings: tolerated.to_vec(),
             missed_faults: true,
             later_changes: true,
         };
-        tolerance
-            .findings
-            .extend((!limits_only_effects(&self.scenario)).then_some(FindingKind::Growth));
         let conclusion = conclude(
             &self.scenario,
             &faults,
@@ -86,37 +110,70 @@ impl ProbedText {
             &OtherRuns::default(),
             &tolerance,
         );
-        Some((world, conclusion.findings.into_iter().next()))
+
+        let may_be_backlog = !limits_only_effects(&self.scenario);
+        let (excesses, breaches): (Vec<_>, Vec<_>) = conclusion
+            .findings
+            .into_iter()
+            .partition(|finding| may_be_backlog && finding.kind == FindingKind::Growth);
+        Some(ProbedEnd {
+            breach: breaches.into_iter().next(),
+            excess: excesses
+                .into_iter()
+                .find(|excess| ended == Ended::Rest || self.stays_unchanged(&world, excess.subject.relation)),
+            world,
+        })
+    }
+
+    /// A poll keeps a run going to its `until`. That run is at rest all the same if more time changes nothing.
+    fn stays_unchanged(&self, world: &World, relation: Relation) -> bool {
+        let (later, _) = beyond_until(&self.scenario.program, world);
+        later.facts(relation.source()).len() == world.facts(relation.source()).len()
+    }
+
+    /// The queue of the pass that begins with a step.
+    fn queue_at(&self, step: &StepName) -> Option<u16> {
+        self.trace().history().passes.iter().find_map(|pass| {
+            let (queue, _) = pass.message?;
+            (self.step_name(*pass.steps.first()?)? == *step).then_some(queue)
+        })
     }
 }
 
 impl Probe {
-    /// `line` is that of the fault's step in the user's text.
-    pub fn doubt(&self, tolerated: &[FindingKind], line: u32) -> Option<Doubt> {
+    /// `None` if the run shows no harm. `line` is that of the fault's step in the user's text.
+    pub fn doubts(&self, tolerated: &[FindingKind], line: u32) -> Option<Vec<Doubt>> {
         let subject = &self.subject;
-        let (world, finding) = subject.end_with(&self.fault, tolerated)?;
-        let differences = match finding {
-            None if subject.comparison.may_differ(&world) => self.differences(),
+        let mut end = subject.end_with(&self.fault, tolerated)?;
+        // A refusal is no race: its handler may well set a further entry aside.
+        end.excess.take_if(|_| matches!(self.fault, Fault::Refuse(_)));
+        let differences = match end.breach {
+            None if subject.comparison.may_differ(&end.world) => self.differences(),
             _ => Vec::new(),
         };
-        let harm = match &finding {
-            Some(finding) => Harm::Breach(finding),
-            None if differences.is_empty() => return None,
-            None => Harm::Differences(&differences),
-        };
-
-        // The order of the inputs is a part of the story, and no design can restore it.
-        if let ProbeStandard::EitherOrder { swap, is_input: true } = &self.standard
-            && subject.end_with(swap, tolerated)?.1.is_some()
-        {
+        if end.breach.is_none() && end.excess.is_none() && differences.is_empty() {
             return None;
         }
-        Some(Doubt::of_run(
-            (&self.case()?, &subject.text, &subject.scenario),
-            Some(&self.fault),
-            &harm,
-            (line, true),
-        ))
+
+        // The order of the inputs is a part of the story, and no design can restore it.
+        if let ProbeStandard::EitherOrder { swap, is_input: true } = &self.standard {
+            let swapped = subject.end_with(swap, tolerated)?;
+            if swapped.breach.is_some() {
+                return None;
+            }
+            end.excess.take_if(|_| swapped.excess.is_some());
+        }
+
+        let worst = end.breach.or(end.excess);
+        let mut harms = Vec::from_iter(worst.as_ref().map(Harm::Breach));
+        if !differences.is_empty() {
+            harms.push(Harm::Differences(&differences));
+        }
+        let variant = (&self.case()?, &*subject.text, &*subject.scenario);
+        let doubts = harms
+            .iter()
+            .map(|harm| Doubt::of_run(variant, Some(&self.fault), harm, (line, true)));
+        Some(doubts.collect())
     }
 
     fn differences(&self) -> Vec<Difference> {
@@ -133,7 +190,10 @@ impl Probe {
                 passer: self.passer(&visits.first)?,
                 has_second_item: self.subject.has_second_item,
             },
-            Fault::DeliverAgain(_) => Case::SecondCopy,
+            Fault::DeliverAgain(visits) => {
+                let queue = self.subject.queue_at(&visits.first)?;
+                Case::SecondCopy(CopySource::of(&self.subject.scenario.program, queue)?)
+            }
             _ => Case::Refusal,
         })
     }

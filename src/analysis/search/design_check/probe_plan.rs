@@ -1,7 +1,8 @@
 //! The last rows of the table of trials. Each is a few single runs, and is planned only where it can matter.
 
 use super::probe::{Probe, ProbeStandard, ProbedText};
-use super::slow_step::slow_steps;
+use super::second_copy::{competing_copies, copies_without_failure};
+use super::slow_step::{rivals, second_events, slow_steps};
 use crate::analysis::search::comparison::Comparison;
 use crate::engine::simulation::run;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
@@ -12,47 +13,38 @@ use std::rc::Rc;
 
 type Planner = fn(&Rc<ProbedText>) -> Vec<Probe>;
 
-const TABLE: [Planner; 3] = [slow_steps, second_copies, refusals];
+/// Of two rows that show the same harm, the first gives the doubt its kind. Baselines hold that kind, so a new row goes to the end.
+const TABLE: [Planner; 6] = [
+    slow_steps,
+    second_events,
+    copies_without_failure,
+    refusals,
+    rivals,
+    competing_copies,
+];
+
+/// The rows under which an offer is compared with its original. The others can only give it a doubt.
+const COMPARED: [Planner; 3] = [slow_steps, copies_without_failure, refusals];
 
 pub(super) fn all(text: &Rc<str>, scenario: &Rc<Scenario>, comparison: &Rc<Comparison>) -> Vec<Probe> {
+    planned(&TABLE, text, scenario, comparison)
+}
+
+fn planned(rows: &[Planner], text: &Rc<str>, scenario: &Rc<Scenario>, comparison: &Rc<Comparison>) -> Vec<Probe> {
     let subject = Rc::new(ProbedText {
         text: Rc::clone(text),
         scenario: Rc::clone(scenario),
         comparison: Rc::clone(comparison),
         has_second_item: false,
     });
-    TABLE.iter().flat_map(|row| row(&subject)).collect()
+    rows.iter().flat_map(|row| row(&subject)).collect()
 }
 
-/// The faults of the probes that need no second item, for a run without other faults.
+/// The faults under which an offer is compared with its original, for a run without other faults.
 pub(crate) fn probe_faults(text: &str, scenario: &Rc<Scenario>, events_max: u32) -> Vec<Fault> {
     let comparison = Comparison::new(scenario, run(&scenario.program, &[], events_max), events_max);
-    let probes = all(&text.into(), scenario, &Rc::new(comparison)).into_iter();
-    probes
-        .filter(|probe| !probe.subject.has_second_item)
-        .map(|probe| probe.fault)
-        .collect()
-}
-
-/// For a standard queue of SQS, which can deliver a message twice without any failure.
-fn second_copies(subject: &Rc<ProbedText>) -> Vec<Probe> {
-    let program = &subject.scenario.program;
-    let (mut blocks, mut probes) = (BTreeSet::new(), Vec::new());
-    for pass in &subject.trace().history().passes {
-        let Some((queue, _)) = pass.message else { continue };
-        let product = program.brokers[usize::from(program.queues[usize::from(queue)].broker)].product;
-        if product.is_some_and(|product| product.name == "sqs")
-            && let Some(step) = pass.steps.first().and_then(|first| subject.step_name(*first))
-            && blocks.insert(subject.block_of(pass))
-        {
-            probes.push(Probe {
-                subject: Rc::clone(subject),
-                fault: Fault::DeliverAgain(step.into()),
-                standard: ProbeStandard::UsualEnd,
-            });
-        }
-    }
-    probes
+    let probes = planned(&COMPARED, &text.into(), scenario, &Rc::new(comparison));
+    probes.into_iter().map(|probe| probe.fault).collect()
 }
 
 /// For each step whose `on error` never ran. A handler is there to change the end, so only a broken promise counts.

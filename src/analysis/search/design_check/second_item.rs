@@ -77,25 +77,36 @@ pub(super) fn added_text(text: &str, gap: Millis) -> Option<String> {
     Some(outline.spliced(changed.collect()))
 }
 
-/// The text with a later copy of each input that has other ids and else the same values, so that both meet at the same account or stock.
-pub(super) fn with_rival(text: &str, gap: Millis) -> Option<String> {
+/// The text with a later copy of each input that has another `id` and else the same values: a second event about the same thing.
+pub(super) fn with_second_event(text: &str, gap: Millis) -> Option<String> {
     let outline = Outline::new(text);
     let (mut splices, mut ids) = (Vec::new(), Vec::new());
     for input in outline.members("service", "at") {
-        let WordKind::Time(at) = input.words.get(1)?.kind else {
-            continue;
-        };
-        let mut changes = vec![(input.words[1].span(), Duration(at + gap).to_string())];
-        // The rounds of a clean-up, and a job without values, are no items.
         let lines = input.descendants();
-        changes.extend(lines.iter().flat_map(|line| other_ids(&line.words, &mut ids)));
-        if changes.len() > 1 || lines.iter().any(|line| line.words.has("fresh")) {
-            let lines = outline.lines(input);
-            splices.push((lines.end..lines.end, copy(&outline, &lines, changes)));
-        }
+        let changes = lines.iter().flat_map(|line| other_ids(&line.words, &mut ids));
+        splices.extend(later_copy(&outline, input, gap, changes.collect()));
     }
     splices.first()?;
     Some(outline.spliced(splices))
+}
+
+/// Adds a changed copy of an `at` block. `None` for the rounds of a clean-up and for a job without values, which are no items.
+pub(super) fn later_copy(
+    outline: &Outline<'_>,
+    input: &Block<'_>,
+    gap: Millis,
+    mut changes: Vec<Splice>,
+) -> Option<Splice> {
+    let WordKind::Time(at) = input.words.get(1)?.kind else {
+        return None;
+    };
+    if changes.is_empty() && !input.descendants().iter().any(|line| line.words.has("fresh")) {
+        return None;
+    }
+
+    changes.insert(0, (input.words[1].span(), Duration(at + gap).to_string()));
+    let lines = outline.lines(input);
+    Some((lines.end..lines.end, copy(outline, &lines, changes)))
 }
 
 /// Changes the id of a statement: its `id`, or else its first value. Without an `id`, a value that is an earlier id changes too.
@@ -206,7 +217,7 @@ fn values<'o>(words: &[Word<'o>], keys: &mut Vec<&'o str>) -> Vec<Splice> {
     changes
 }
 
-fn renumbered(text: &str) -> String {
+pub(super) fn renumbered(text: &str) -> String {
     let parts = text
         .as_bytes()
         .chunk_by(|one, next| one.is_ascii_digit() == next.is_ascii_digit());

@@ -2,7 +2,8 @@
 //! and shorter than any lease or timeout, which would ask another question.
 
 use super::probe::{Probe, ProbeStandard, ProbedText};
-use super::second_item::{self, causes};
+use super::rival::with_rivals;
+use super::second_item::{causes, with_second_event};
 use crate::analysis::search::comparison::Comparison;
 use crate::analysis::search::events_with_fault;
 use crate::analysis::verdict::{self, judge};
@@ -18,16 +19,16 @@ use std::rc::Rc;
 /// Stands for the shortest timeout of a text that has none.
 const TIMEOUT_MAX: Millis = 60_000;
 /// Delays and gaps are multiples of it.
-const MARGIN: Millis = 100;
+pub(super) const MARGIN: Millis = 100;
 /// A text with more items gets no further ones.
 const COPIED_ITEMS_MAX: usize = 3;
 
 /// A pass, and the time from its first step to its last.
-struct TimedPass<'a> {
-    pass: &'a Pass,
-    block: TriggerBlock,
-    begins_at: Millis,
-    ends_at: Millis,
+pub(super) struct TimedPass<'a> {
+    pub pass: &'a Pass,
+    pub block: TriggerBlock,
+    pub begins_at: Millis,
+    pub ends_at: Millis,
 }
 
 struct RacePlan {
@@ -37,39 +38,35 @@ struct RacePlan {
     probes: Vec<Probe>,
 }
 
+/// Makes the text with a second item this long after the first.
+type SecondInput = fn(&str, Millis) -> Option<String>;
+
+/// The races between the inputs of the text.
 pub(super) fn slow_steps(subject: &Rc<ProbedText>) -> Vec<Probe> {
-    let (program, passes) = (&subject.scenario.program, timed_passes(subject));
-    let has_steps = |block: &TriggerBlock| {
-        passes
-            .iter()
-            .any(|timed| timed.block == *block && timed.pass.steps.len() > 1)
-    };
-    let has_rival = |block: &TriggerBlock| TriggerBlock::all(program).any(|other| can_race(program, *block, other));
-    let open = Vec::from_iter(TriggerBlock::all(program).filter(has_steps).filter(has_rival));
-    if open.is_empty() {
+    RacePlan::of(subject).map_or_else(Vec::new, |plan| plan.probes)
+}
+
+/// The races with a second event about the same item.
+pub(super) fn second_events(subject: &Rc<ProbedText>) -> Vec<Probe> {
+    with_added_input(subject, with_second_event)
+}
+
+/// The races with another item. If an item has only one id, the second event is that item already.
+pub(super) fn rivals(subject: &Rc<ProbedText>) -> Vec<Probe> {
+    with_added_input(subject, |text, gap| {
+        with_rivals(text, gap).filter(|rivals| with_second_event(text, gap).as_ref() != Some(rivals))
+    })
+}
+
+/// The races of the blocks that no input of the text can pass.
+fn with_added_input(subject: &Rc<ProbedText>, second_input: SecondInput) -> Vec<Probe> {
+    let Some(mut plan) = RacePlan::of(subject) else {
         return Vec::new();
-    }
-
-    let mut plan = RacePlan {
-        open,
-        timeout: shortest_timeout(subject),
-        probes: Vec::new(),
     };
-    plan.add(subject);
-
-    // A second item comes right behind the first or, for a poll that would take both, right after that poll.
-    let first_input = passes.first().map_or(0, |timed| timed.begins_at);
-    let after_poll = plan
-        .open
-        .iter()
-        .filter(|block| block.polls(program))
-        .filter_map(|block| passes.iter().find(|timed| timed.block == *block));
-    let gaps = [MARGIN]
-        .into_iter()
-        .chain(after_poll.map(|poll| rounded_up(poll.ends_at - first_input)));
-    for gap in Vec::from_iter(gaps) {
+    plan.probes.clear();
+    for gap in plan.gaps(subject) {
         if !plan.open.is_empty()
-            && let Some(both) = with_second_item(subject, gap)
+            && let Some(both) = with_second_item(subject, second_input, gap)
         {
             plan.add(&Rc::new(both));
         }
@@ -78,6 +75,41 @@ pub(super) fn slow_steps(subject: &Rc<ProbedText>) -> Vec<Probe> {
 }
 
 impl RacePlan {
+    /// The plan for the text as it is. `None` if no two passes can meet.
+    fn of(subject: &Rc<ProbedText>) -> Option<RacePlan> {
+        let (program, passes) = (&subject.scenario.program, timed_passes(subject));
+        let open = TriggerBlock::all(program)
+            .filter(|block| {
+                passes
+                    .iter()
+                    .any(|timed| timed.block == *block && timed.pass.steps.len() > 1)
+            })
+            .filter(|block| TriggerBlock::all(program).any(|other| can_race(program, *block, other)));
+        let open = Vec::from_iter(open);
+        open.first()?;
+
+        let mut plan = RacePlan {
+            open,
+            timeout: shortest_timeout(subject),
+            probes: Vec::new(),
+        };
+        plan.add(subject);
+        Some(plan)
+    }
+
+    /// A second item comes right behind the first or, for a poll that would take both, right after that poll.
+    fn gaps(&self, subject: &ProbedText) -> Vec<Millis> {
+        let passes = timed_passes(subject);
+        let first_input = passes.first().map_or(0, |timed| timed.begins_at);
+        let after_polls = self
+            .open
+            .iter()
+            .filter(|block| block.polls(&subject.scenario.program))
+            .filter_map(|block| passes.iter().find(|timed| timed.block == *block))
+            .map(|poll| rounded_up(poll.ends_at - first_input));
+        [MARGIN].into_iter().chain(after_polls).collect()
+    }
+
     /// Slows the first pass of each open block that another input can pass in this text.
     fn add(&mut self, subject: &Rc<ProbedText>) {
         let (program, passes) = (&subject.scenario.program, timed_passes(subject));
@@ -146,11 +178,11 @@ fn probes_of(subject: &Rc<ProbedText>, slow: &TimedPass<'_>, passed_at: Millis) 
         .collect()
 }
 
-fn rounded_up(time: Millis) -> Millis {
+pub(super) fn rounded_up(time: Millis) -> Millis {
     (time + MARGIN / 2) / MARGIN * MARGIN + MARGIN
 }
 
-fn timed_passes(subject: &ProbedText) -> Vec<TimedPass<'_>> {
+pub(super) fn timed_passes(subject: &ProbedText) -> Vec<TimedPass<'_>> {
     let trace = subject.trace();
     let passes = trace.history().passes.iter().filter(|pass| !pass.is_kept);
     passes
@@ -195,16 +227,15 @@ fn shortest_timeout(subject: &ProbedText) -> Millis {
         .fold(TIMEOUT_MAX, Millis::min)
 }
 
-/// The text with a rival for each item, which has another id and else the same values. It is a guess, and so must add a cause and keep the
-/// promises. Only those about a total may go.
-fn with_second_item(subject: &ProbedText, gap: Millis) -> Option<ProbedText> {
+/// The added input is a guess, and so must add a cause and keep the promises. Only those about a total may go.
+fn with_second_item(subject: &ProbedText, second_input: SecondInput, gap: Millis) -> Option<ProbedText> {
     let count = items(&subject.scenario, subject.trace());
     if count > COPIED_ITEMS_MAX {
         return None;
     }
 
     let events_max = events_with_fault(2 * subject.trace().last.event_count());
-    let mut text = second_item::with_rival(&subject.text, gap)?;
+    let mut text = second_input(&subject.text, gap)?;
     let mut scenario = parse_if_valid(&text)?;
     let mut trace = run(&scenario.program, subject.trace().faults(), events_max);
     let findings = judge(&scenario, &trace.last);

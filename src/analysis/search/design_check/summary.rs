@@ -18,6 +18,8 @@ pub(crate) struct DesignResult {
     /// Names of the rules of clients that it rests on.
     pub client_rules: Vec<&'static str>,
     pub doubts: Vec<Doubt>,
+    /// The counters that were not compared, because of their names.
+    pub ignored_counters: Vec<String>,
     /// The faults of the text leave no run anything to promise.
     pub owes_nothing: bool,
     pub unfinished: Option<Unfinished>,
@@ -60,6 +62,10 @@ impl DesignCheck {
             assumptions: self.assumptions(),
             client_rules: self.client_rules.clone(),
             doubts,
+            ignored_counters: self
+                .doubting
+                .as_ref()
+                .map_or_else(Vec::new, |doubting| doubting.ignored_counters.clone()),
             owes_nothing: self.owes_nothing(),
             unfinished,
             rests_on_copy,

@@ -1,6 +1,7 @@
 //! The table of variants in which a design that holds is swept again. Each is an edited text, and is made only where it can matter.
 
 use super::client_rules::with_settings;
+use super::row_order::WrittenSelect;
 use super::second_item::{self, SecondItems};
 use crate::analysis::search::doubt::{Case, LONG_RESTART};
 use crate::analysis::search::{FaultFilter, Horizon, Timing};
@@ -10,8 +11,8 @@ use crate::base::sorting::Inserting;
 use crate::base::value::{Millis, Value};
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::end_of;
-use crate::engine::simulation::trace::{EventKind, StepOutcome};
-use crate::language::outline::{Block, Outline, Word, WordKind, Words};
+use crate::engine::simulation::trace::{Ended, EventKind, StepOutcome};
+use crate::language::outline::{Block, Outline, WordKind, Words};
 use crate::language::{edit, parse_if_valid, timers_of};
 use crate::model::program::settings::OtherRule;
 use crate::model::program::value_flow::ValueFlow;
@@ -30,6 +31,7 @@ const TAKEOVER: Millis = 100;
 const MANY_PARTITIONS: i64 = 61;
 
 /// A variant of a design.
+#[derive(Clone)]
 pub(super) struct Trial {
     pub case: Case,
     pub text: String,
@@ -40,6 +42,8 @@ pub(super) struct Trial {
     pub among: Option<Rc<BTreeSet<FaultLocation>>>,
     /// Whether to report an exceeded `at most N`. Most trials do not: the author chose N for the inputs and duration of the written run.
     pub counts_growth: bool,
+    /// Whether to report differences.
+    pub compares: bool,
 }
 
 /// A design with its run without a crash.
@@ -63,7 +67,26 @@ const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 8] = [
 
 impl TrialSource<'_> {
     pub fn trials(&self) -> Vec<Trial> {
-        TABLE.iter().flat_map(|row| row(self)).collect()
+        let mut trials = Vec::from_iter(TABLE.iter().flat_map(|row| row(self)));
+        let for_limits = Vec::from_iter(trials.iter().filter_map(|trial| self.for_limits(trial)));
+        trials.extend(for_limits);
+        trials
+    }
+
+    /// Repeats a trial for the `at most N` that it tolerates, if it has the inputs of the text and the design comes to rest.
+    /// One sweep cannot do both, because it seeks no difference in a run that breaks a promise.
+    fn for_limits(&self, trial: &Trial) -> Option<Trial> {
+        let mut promises = self.scenario.promises.iter();
+        let has_limit = promises.any(|promise| matches!(promise.kind, PromiseKind::AtMost(..)));
+        let has_more_items = matches!(trial.case, Case::SecondItem | Case::WithoutFaults);
+        if !has_limit || trial.counts_growth || has_more_items || self.trace.ended != Ended::Rest {
+            return None;
+        }
+        Some(Trial {
+            counts_growth: true,
+            compares: false,
+            ..trial.clone()
+        })
     }
 
     /// For a text with more items or a longer run.
@@ -132,6 +155,7 @@ impl Trial {
             filter: FaultFilter::CRASH,
             among: None,
             counts_growth: false,
+            compares: true,
         }
     }
 }
@@ -166,7 +190,8 @@ pub(super) fn limits_only_effects(scenario: &Scenario) -> bool {
         }),
         _ => None,
     };
-    scenario.promises.iter().filter_map(is_lasting).min() == Some(true)
+    let lasting = Vec::from_iter(scenario.promises.iter().filter_map(is_lasting));
+    !lasting.is_empty() && !lasting.contains(&false)
 }
 
 fn without_faults(source: &TrialSource<'_>) -> Vec<Trial> {
@@ -216,53 +241,30 @@ fn second_item(source: &TrialSource<'_>) -> Vec<Trial> {
 
 /// For each select without `order by` whose table had several rows.
 fn row_orders(source: &TrialSource<'_>) -> Vec<Trial> {
-    let requests = source.scenario.program.services.iter().flat_map(Service::requests);
-    let reversed = |(_, line, request): (u16, u32, &Request)| {
-        let Request::Sql {
-            database,
-            statement: Statement::Select(select),
-            ..
-        } = request
-        else {
-            return None;
-        };
-        let (database, table) = (*database, select.first_table()?);
-        source
-            .scenario
-            .program
-            .table_schema(Relation::Table { database, table })?;
-        let facts = source.trace.last.facts(Relation::Table { database, table });
-        let has_several = facts
-            .iter()
-            .any(|fact| Some(fact.identity) != facts.get(0).map(|own| own.identity));
-        if !has_several || !select.order_by.is_empty() || select.items.aggregates {
-            return None;
+    if !source.promises_order() {
+        return Vec::new();
+    }
+    let (mut lines, mut trials) = (BTreeSet::new(), Vec::new());
+    for (_, line, request) in source.scenario.program.services.iter().flat_map(Service::requests) {
+        if let Some((database, Statement::Select(select))) = request.sql()
+            && let Some(block) = source.statement(line)
+            && lines.insert(line)
+        {
+            let written = WrittenSelect {
+                database,
+                select,
+                words: &block.words,
+                trace: source.trace,
+            };
+            let texts = written.in_other_orders(&source.outline);
+            trials.extend(
+                texts
+                    .into_iter()
+                    .map(|text| Trial::new(Case::RowOrder(line), text, Some(line))),
+            );
         }
-        let words = &source.statement(line)?.words;
-        let order = format!(" order by {} desc", select.items.names.first()?);
-        let at = words[..end_of_condition(words)].span().end;
-        let text = source.outline.spliced(vec![(at..at, order)]);
-        Some((line, Trial::new(Case::RowOrder(line), text, Some(line))))
-    };
-    let mut lines = BTreeSet::new();
-    let trials = requests.filter(|_| source.promises_order()).filter_map(reversed);
+    }
     trials
-        .filter(|(line, _)| lines.insert(*line))
-        .map(|(_, trial)| trial)
-        .collect()
-}
-
-/// The number of words of a select in front of the place of its `order by`.
-fn end_of_condition(words: &[Word<'_>]) -> usize {
-    let mut depth = 0;
-    let is_behind = |word: &Word<'_>| {
-        depth += i32::from(word.is("(")) - i32::from(word.is(")"));
-        depth == 0
-            && ["limit", "offset", "fetch", "for", "within", ";"]
-                .iter()
-                .any(|own| word.is(own))
-    };
-    words.iter().position(is_behind).unwrap_or(words.len())
 }
 
 /// For a queue that promises no order.

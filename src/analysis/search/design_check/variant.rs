@@ -247,7 +247,7 @@ impl CheckedDesign {
                 if trial.counts_growth {
                     options.tolerance.findings.clone_from(&self.options.tolerance.findings);
                 }
-                options.compares = true;
+                options.compares = trial.compares;
                 (trial.with_rule(scenario), options)
             }
             Variant::Timing(_, text) => self.in_timing(text)?,

@@ -83,7 +83,7 @@ impl ValueFlow {
         self.inspected.iter().any(|holder| holders.contains(holder))
     }
 
-    fn decisions_on(&self, holders: &BTreeSet<Holder>) -> impl Iterator<Item = &Decision> {
+    pub(super) fn decisions_on(&self, holders: &BTreeSet<Holder>) -> impl Iterator<Item = &Decision> {
         self.decisions
             .iter()
             .filter(|decision| decision.reads.iter().any(|read| holders.contains(read)))

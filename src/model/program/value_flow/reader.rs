@@ -1,5 +1,6 @@
 //! Collects the assignments and decisions of a program.
 
+mod literals;
 mod uuids;
 
 use super::{Assignment, Decision, Holder, Transfer, ValueFlow};
@@ -8,6 +9,7 @@ use crate::model::expression::FurtherFunction;
 use crate::model::expression::{Aggregate, Expr, Function, Operator};
 use crate::model::program::{AssignTarget, FollowStart, Instruction, Program, Relation, Request, TriggerKind};
 use crate::model::sql::{self, Insert, Items, Join, RowSource, Select, Statement};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -16,6 +18,8 @@ pub(super) enum Followed {
     AllValues,
     /// Only the flows that keep the order of a uuid. Fields of different rows stay apart.
     UuidOrder,
+    /// Also the values that are written out. A field of JSON is followed by its name, like that of a message.
+    Literals,
 }
 
 struct Reader<'p> {
@@ -48,7 +52,6 @@ pub(super) fn read(program: &Program, followed: Followed) -> ValueFlow {
         scopes: Vec::new(),
     };
     program.relations().for_each(|relation| reader.schema(relation));
-    reader.copy(vec![Holder::Numbering], Holder::Field("deliveries".into()));
     for (number, service) in (0..).zip(&program.services) {
         reader.service = number;
         for (slot, (_, value)) in (0..).zip(&service.memory) {
@@ -57,8 +60,9 @@ pub(super) fn read(program: &Program, followed: Followed) -> ValueFlow {
         service.triggers.iter().for_each(|own| reader.trigger(&own.kind));
         service.code.iter().for_each(|own| reader.instruction(own));
     }
-    if followed == Followed::UuidOrder {
-        reader.follow_messages();
+    match followed {
+        Followed::UuidOrder => reader.follow_messages(),
+        Followed::AllValues | Followed::Literals => reader.number_deliveries(),
     }
     reader.flow
 }
@@ -71,7 +75,7 @@ impl<'p> Reader<'p> {
 
     fn field_of(&self, rows: &Holder, name: &Name) -> Holder {
         match self.followed {
-            Followed::AllValues => Holder::Field(name.clone()),
+            Followed::AllValues | Followed::Literals => Holder::Field(name.clone()),
             Followed::UuidOrder => Holder::FieldOf(Box::new(rows.clone()), name.clone()),
         }
     }
@@ -139,6 +143,21 @@ impl<'p> Reader<'p> {
             Some(FollowStart::End) | None => return,
         };
         self.decide(start, None, false);
+    }
+
+    /// Only a received message has the broker's count. In a row, `deliveries` is a field like any other.
+    fn number_deliveries(&mut self) {
+        let mut messages = BTreeSet::new();
+        for (number, service) in (0..).zip(&self.program.services) {
+            for trigger in &service.triggers {
+                if let TriggerKind::Receive { message, .. } = trigger.kind {
+                    messages.insert(Holder::Local(number, message));
+                }
+            }
+        }
+        for holder in self.flow.reached(messages, |_| true) {
+            self.copy(vec![Holder::Numbering], Holder::DeliveriesOf(Box::new(holder)));
+        }
     }
 
     fn variable(&self, target: AssignTarget) -> Holder {
@@ -448,6 +467,11 @@ impl<'p> Reader<'p> {
         {
             return sources;
         }
+        if self.followed == Followed::Literals
+            && let Some(sources) = self.literal_sources(expr)
+        {
+            return sources;
+        }
 
         let mut operands = Vec::new();
         expr.for_each_operand(&mut |operand| operands.push(operand));
@@ -467,6 +491,10 @@ impl<'p> Reader<'p> {
             }
             Expr::Local(slot) => Holder::Local(self.service, *slot),
             Expr::Memory(slot) => Holder::Memory(self.service, *slot),
+            Expr::Field(_, name) if &**name == "deliveries" => {
+                let counts = inner.into_iter().map(Box::new).map(Holder::DeliveriesOf);
+                return counts.chain([Holder::Field(name.clone())]).collect();
+            }
             Expr::Field(_, name) => Holder::Field(name.clone()),
             Expr::Call(Function::Now | Function::Clock, _) => Holder::Clock,
             Expr::Call(Function::Uuid, _) => Holder::Uuid,

@@ -1,0 +1,32 @@
+//! Follows the values that a program writes out, also through the fields of JSON.
+
+use super::super::Holder;
+use super::Reader;
+use crate::base::value::Value;
+use crate::model::expression::{Expr, FurtherFunction};
+
+impl Reader<'_> {
+    /// `None` for an expression that is read as usual.
+    pub(super) fn literal_sources(&mut self, expr: &Expr) -> Option<Vec<Holder>> {
+        if let Expr::Literal(value) = expr {
+            return Some(vec![Holder::Literal(value.clone())]);
+        }
+        match FurtherFunction::of(expr)? {
+            (FurtherFunction::JsonPart | FurtherFunction::JsonText, [_, key]) => Some(vec![self.json_field(key)?]),
+            (FurtherFunction::JsonObject, arguments) => {
+                for pair in arguments.chunks_exact(2) {
+                    self.assign(self.json_field(&pair[0])?, &pair[1]);
+                }
+                Some(Vec::new())
+            }
+            _ => None,
+        }
+    }
+
+    fn json_field(&self, key: &Expr) -> Option<Holder> {
+        match self.unwrapped(key) {
+            Expr::Literal(Value::Text(name)) => Some(Holder::Field(name.clone())),
+            _ => None,
+        }
+    }
+}
