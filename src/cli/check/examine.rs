@@ -71,9 +71,7 @@ pub fn examine(document: &CheckedDocument, chosen_limit: Option<u32>, workers: &
     if let Some(draft) = &draft {
         examination.mark_as_draft(draft);
     }
-    examination
-        .problems
-        .sort_by_key(|problem| (problem.line, problem.column));
+    examination.problems.sort_by_key(CheckProblem::rank);
     ExaminedScenario {
         file: document.file.clone(),
         id,
@@ -113,9 +111,7 @@ pub fn swept(
         examination.crash_points(scenario, crashes);
         examination.unknown_points(crashes, Verdict::Healthy);
     }
-    examination
-        .problems
-        .sort_by_key(|problem| (problem.line, problem.column));
+    examination.problems.sort_by_key(CheckProblem::rank);
     examination.add_doubts(doubts);
     ExaminedScenario {
         problems: examination.problems,

@@ -37,6 +37,12 @@ pub struct CheckProblem {
 }
 
 impl CheckProblem {
+    /// Its place in a report: by line, but a difference comes after every broken promise.
+    pub fn rank(&self) -> (bool, u32, u32) {
+        let is_difference = self.doubt.as_ref().is_some_and(|doubt| doubt.allow.is_some());
+        (is_difference, self.line, self.column)
+    }
+
     pub fn new(kind: &'static str, message: String) -> CheckProblem {
         CheckProblem {
             line: 0,
