@@ -29,6 +29,7 @@ mod following;
 mod frame;
 mod generated_systems;
 mod gesture;
+mod ignored_counters;
 mod import;
 mod lanes;
 mod layout;

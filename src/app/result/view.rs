@@ -8,10 +8,12 @@ mod room;
 
 use super::ResultState;
 use super::advice::AdviceAction;
+use super::design::DesignOutcome;
 use crate::analysis::describe;
 use crate::analysis::verdict::{self, Verdict};
 use crate::app::run_view::ViewContext;
 use crate::app::run_view::event_lines::{self, EventLine};
+use crate::base::texts;
 use crate::model::program::FindingKind;
 use notes::notes;
 use std::rc::Rc;
@@ -103,8 +105,26 @@ pub fn findings(state: &ResultState, context: &ViewContext<'_>) -> FindingsView 
         more: findings.len().saturating_sub(FINDINGS_SHOWN),
         selected,
         survived: survived(context),
-        notes: notes(state, context),
+        notes: notes(state, context)
+            .into_iter()
+            .chain(ignored_counters(state, context))
+            .collect(),
     }
+}
+
+fn ignored_counters(state: &ResultState, context: &ViewContext<'_>) -> Option<NoteView> {
+    let session = context.session;
+    let DesignOutcome::Swept(shown) = state.design.current(session) else {
+        return None;
+    };
+    let counters = &shown.result.ignored_counters;
+    if counters.is_empty() || session.is_outdated() || session.cover.hides_design() {
+        return None;
+    }
+    Some(NoteView {
+        text: texts::design_ignored_counters(context.language, &counters.join("`, `")),
+        offers: Vec::new(),
+    })
 }
 
 fn survived(context: &ViewContext<'_>) -> Option<SurvivedView> {
