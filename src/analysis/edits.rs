@@ -4,27 +4,35 @@
 //! then other values of the numbers, and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
 //! `vetoes` drops the edits that do harm, by the `facts` of the compiled program and by runs; `judgement` has the rules for each [`OfferKind`].
 //! `regressions` then runs each offer beside the original.
+//! An edit asks these facts about the lines of an `editable` text, and follows its `passes` through `try` and methods.
 //! A large design is searched in small `copies`, and each offer gets its `confirmation` in the user's text.
 //!
 //! [`switches`] and [`moves`] let the user make such edits directly, whether they help or not.
 //!
 //! A repair must not edit a promise, and no offer may remove the causes of a promise: the promise would then hold trivially.
 
+mod borders;
 mod candidate;
 mod confirmation;
+mod consumer;
 mod copies;
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) mod early_search;
+mod editable;
 mod edited_services;
 mod exploration;
 mod facts;
 mod fault_places;
 mod finalists;
 mod findings;
+mod inbox_lines;
 mod judgement;
+mod keys;
+mod message_ids;
 pub mod moves;
 mod offer;
 mod own_faults;
+mod passes;
 mod rank;
 mod reading;
 mod regressions;
@@ -36,6 +44,7 @@ mod sweeper;
 pub mod switches;
 mod table;
 mod vetoes;
+mod waiting;
 
 pub use crate::language::outline::{DiffLine, LineChange, difference};
 pub use offer::{Caveat, Offer, OfferKind};

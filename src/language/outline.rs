@@ -2,6 +2,7 @@
 //!
 //! Everything that reads or changes the structure of a text without compiling it uses this module. Works on texts with errors too.
 
+mod aliases;
 mod difference;
 mod splice;
 mod statements;
@@ -25,6 +26,8 @@ pub struct Outline<'t> {
     pub blocks: Vec<Block<'t>>,
     /// Start of each line, in bytes.
     starts: Vec<usize>,
+    /// The bytes of qualifiers that are left out of the words, in the order of the text.
+    qualifiers: Vec<Range<usize>>,
 }
 
 /// A declaration or statement, and the statements of its block.
@@ -70,6 +73,7 @@ impl<'t> Outline<'t> {
             text,
             blocks: tree.iter().map(|line| Block::new(line, &starts)).collect(),
             starts,
+            qualifiers: Vec::new(),
         }
     }
 
@@ -111,7 +115,10 @@ impl<'t> Outline<'t> {
     /// The words as they are written, on one line.
     pub fn code(&self, words: &[Word<'_>]) -> String {
         let lines = words.chunk_by(|one, next| one.line == next.line);
-        lines.map(|line| &self.text[line.span()]).collect::<Vec<_>>().join(" ")
+        lines
+            .map(|line| self.unqualified(line.span()))
+            .collect::<Vec<_>>()
+            .join(" ")
     }
 
     fn text_block(&self, block: &Block<'_>) -> TextBlock {

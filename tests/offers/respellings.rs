@@ -1,5 +1,7 @@
 //! The spelling of a fault decides neither its cure nor its switches. Each text in `fixtures/textbook` is named after its cure.
 
+mod structures;
+
 use super::*;
 use crashpoint::language::outline::{Block, Body, Outline, Splice, Statement, StatementKind, WordKind, Words};
 
@@ -166,8 +168,8 @@ fn through_variable(outline: &Outline<'_>, _: &Body<'_>, statement: &Statement<'
     ])
 }
 
-fn respelled(text: &str) -> Vec<(&'static str, String)> {
-    RESPELLINGS
+fn respelled(text: &str, respellings: &[(&'static str, Respelling)]) -> Vec<(&'static str, String)> {
+    respellings
         .iter()
         .map(|(name, respell)| (*name, respell(text)))
         .filter(|(_, other)| other != text)
@@ -193,13 +195,17 @@ fn switches_of(text: &str) -> Vec<String> {
 
 #[test]
 fn a_textbook_fault_gets_its_cure_and_its_switches_in_each_spelling() {
+    assert_textbook_cures(&RESPELLINGS);
+}
+
+fn assert_textbook_cures(respellings: &[(&'static str, Respelling)]) {
     let (mut wrong, mut used) = (Vec::new(), std::collections::BTreeSet::new());
     let faults = all_in("textbook");
     for (cure, original) in &faults {
         let usual = switches_of(original);
         for (spelling, text) in [("as written", original.clone())]
             .into_iter()
-            .chain(respelled(original))
+            .chain(respelled(original, respellings))
         {
             used.insert(spelling);
             let offered = Vec::from_iter(offers(&text).iter().map(named));
@@ -217,7 +223,7 @@ fn a_textbook_fault_gets_its_cure_and_its_switches_in_each_spelling() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert_eq!((faults.len(), used.len()), (10, RESPELLINGS.len() + 1));
+    assert_eq!((faults.len(), used.len()), (10, respellings.len() + 1));
 }
 
 #[test]
@@ -240,17 +246,21 @@ fn a_key_or_state_is_found_through_variables_and_other_names() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn no_spelling_brings_back_a_forbidden_offer() {
+    assert_no_forbidden_offer(&RESPELLINGS, support::sample::slow_distance().min(3));
+}
+
+fn assert_no_forbidden_offer(respellings: &[(&'static str, Respelling)], distance: usize) {
     let mut cases = Vec::new();
     for (name, edit) in harms::FORBIDDEN {
         cases.extend(
-            respelled(&text(name))
+            respelled(&text(name), respellings)
                 .into_iter()
                 .map(|(spelling, text)| (name, edit, spelling, text)),
         );
     }
 
     let mut wrong = Vec::new();
-    for (name, edit, spelling, text) in cases.iter().step_by(support::sample::slow_distance().min(3)) {
+    for (name, edit, spelling, text) in cases.iter().step_by(distance) {
         match crashpoint::load(text) {
             Ok(_) => wrong.extend(with_edit(text, edit).map(|offer| format!("{name}, {spelling}: {}", named(&offer)))),
             Err(error) => wrong.push(format!("{name}, {spelling}: {error}")),

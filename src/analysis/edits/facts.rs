@@ -1,8 +1,13 @@
 //! Facts about the steps of a block: their writes, locks, requests and transactions. The facts come from the compiled program, so they
 //! are the same for every spelling, and include the handlers that the block runs.
 
-use crate::base::value::{Name, Value};
-use crate::model::expression::{Expr, Function, Operator};
+mod usage;
+
+pub(super) use usage::is_promised;
+
+use crate::base::value::{Millis, Name, Value};
+use crate::model::expression::{ErrorClass, Expr, Function, Operator};
+use crate::model::program::conditions::condition_columns;
 use crate::model::program::control_flow::{OpenTransaction, TransactionBorder, Transactions, Ways};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{
@@ -10,9 +15,14 @@ use crate::model::program::{
 };
 use crate::model::sql::{Select, Statement};
 use std::collections::BTreeSet;
+use std::ops::Range;
+use usage::{callers, has_loop, only_fills_unread_table};
 
 /// Length of a chain of assignments that is followed.
 const ASSIGNMENTS_MAX: usize = 8;
+
+/// Length of a chain of calls that is followed.
+const CALLERS_MAX: usize = 8;
 
 pub(super) struct BlockFacts<'p> {
     pub scenario: &'p Scenario,
@@ -34,6 +44,8 @@ pub(super) struct StepFacts<'p> {
     pub has_result: bool,
     /// It can run without an error before it.
     pub is_usual: bool,
+    /// It inserts a row after an error, into a table that no step and no promise reads.
+    pub is_log: bool,
     pub border: Option<(Party, TransactionBorder)>,
     pub transactions: Vec<OpenTransaction>,
 }
@@ -46,8 +58,13 @@ pub(super) enum WriteKind {
 }
 
 impl<'p> BlockFacts<'p> {
+    /// A method, which is a handler that no `call` names, is only a part of the blocks that run it.
     pub fn all(scenario: &'p Scenario) -> Vec<BlockFacts<'p>> {
-        TriggerBlock::all(&scenario.program)
+        let program = &*scenario.program;
+        TriggerBlock::all(program)
+            .filter(|block| {
+                !matches!(block.kind(program), TriggerKind::Handle { .. }) || !callers(program, *block).is_empty()
+            })
             .map(|block| BlockFacts::of(scenario, block))
             .collect()
     }
@@ -71,6 +88,7 @@ impl<'p> BlockFacts<'p> {
                     request,
                     has_result: into.is_some(),
                     is_usual: usual.contains(&pc),
+                    is_log: !usual.contains(&pc) && only_fills_unread_table(scenario, request),
                     border: service.border_at(pc),
                     transactions: transactions.at(pc).collect(),
                 });
@@ -102,6 +120,76 @@ impl<'p> BlockFacts<'p> {
         matches!(self.kind, TriggerKind::Handle { .. })
     }
 
+    pub fn is_input(&self) -> bool {
+        matches!(self.kind, TriggerKind::At { .. })
+    }
+
+    /// True if it polls or follows a table.
+    pub fn fetches_rows(&self) -> bool {
+        self.polls() || matches!(self.kind, TriggerKind::Follow { .. })
+    }
+
+    /// True if a timer, a change feed or the start runs it, not an input, a message or a call.
+    pub fn is_standing(&self) -> bool {
+        self.fetches_rows() || matches!(self.kind, TriggerKind::Start)
+    }
+
+    /// True for a handler that can be called more than once: from two places, in a loop, or in a pass that can itself come again.
+    pub fn is_called_again(&self) -> bool {
+        let program = &*self.scenario.program;
+        let mut callee = self.block;
+        // Handlers can call each other in a circle.
+        for _ in 0..CALLERS_MAX {
+            let [caller] = callers(program, callee)[..] else {
+                return self.is_handler();
+            };
+            match caller.kind(program) {
+                _ if has_loop(program, caller) => return true,
+                TriggerKind::Handle { .. } => callee = caller,
+                kind => return !matches!(kind, TriggerKind::At { times: 1, .. }),
+            }
+        }
+        true
+    }
+
+    pub fn has_loop(&self) -> bool {
+        has_loop(&self.scenario.program, self.block)
+    }
+
+    /// The instructions of the innermost `for` around a step.
+    pub fn loop_around(&self, step: &StepFacts<'_>) -> Option<Range<Pc>> {
+        let loops = self.code().filter_map(|(start, instruction)| match instruction {
+            Instruction::ForNext { end, .. } => Some(start..*end),
+            _ => None,
+        });
+        loops.filter(|body| body.contains(&step.pc)).last()
+    }
+
+    /// The later instructions that run on only one side of an `if` or an `on duplicate`. `None` if this instruction is no such branch.
+    pub fn decided_by(&self, branch: Pc) -> Option<Vec<Pc>> {
+        let other_side = match self.instruction(branch) {
+            Instruction::Unless { otherwise, .. } => *otherwise,
+            Instruction::Step { .. } => self.on_duplicate(branch)?,
+            _ => return None,
+        };
+        let [one, other] = [branch + 1, other_side].map(|start| {
+            self.service
+                .reached_from(start, Ways::WithoutErrors, &|pc| pc == branch)
+        });
+        Some(
+            one.symmetric_difference(&other)
+                .copied()
+                .filter(|pc| *pc > branch)
+                .collect(),
+        )
+    }
+
+    /// The start of the `on duplicate` block of a step.
+    pub fn on_duplicate(&self, step: Pc) -> Option<Pc> {
+        let mut handlers = self.service.handlers_of(step);
+        Some(handlers.find(|handler| handler.classes == [ErrorClass::Duplicate])?.pc)
+    }
+
     pub fn code(&self) -> impl Iterator<Item = (Pc, &'p Instruction)> {
         self.block
             .range(&self.scenario.program)
@@ -129,6 +217,34 @@ impl<'p> BlockFacts<'p> {
     pub fn up_to_border(&self, start: Pc, party: Party) -> BTreeSet<Pc> {
         let is_border = |pc| self.service.border_at(pc).is_some_and(|(other, _)| other == party);
         self.service.reached_from(start, Ways::WithoutErrors, &is_border)
+    }
+
+    /// The branch that a caller takes if its method returns `true` or `false` here, and it tests that at once. Else this instruction.
+    pub fn past_known_result(&self, start: Pc) -> Pc {
+        let [
+            Instruction::Set {
+                place: AssignTarget::Local(slot),
+                value: Expr::Literal(Value::Bool(result)),
+                ..
+            },
+            Instruction::Jump(end),
+            ..,
+        ] = &self.service.code[start as usize..]
+        else {
+            return start;
+        };
+        let Instruction::Unless {
+            condition, otherwise, ..
+        } = self.instruction(*end)
+        else {
+            return start;
+        };
+        let holds = match condition {
+            Expr::Local(tested) if tested == slot => *result,
+            Expr::Not(tested) if **tested == Expr::Local(*slot) => !result,
+            _ => return start,
+        };
+        if holds { end + 1 } else { *otherwise }
     }
 
     /// The instructions of the `on` block that begins here.
@@ -296,12 +412,89 @@ impl<'p> StepFacts<'p> {
         matches!(self.border, Some((_, TransactionBorder::Commit)))
     }
 
+    pub fn begins(&self) -> bool {
+        matches!(self.border, Some((_, TransactionBorder::Begin)))
+    }
+
+    pub fn is_border(&self) -> bool {
+        self.border.is_some()
+    }
+
+    pub fn is_border_of_broker(&self) -> bool {
+        matches!(self.border, Some((Party::Broker(_), _)))
+    }
+
+    pub fn reads(&self) -> bool {
+        matches!(self.statement(), Some(Statement::Select(_)))
+    }
+
+    pub fn reads_or_writes(&self) -> bool {
+        self.reads() || self.writes()
+    }
+
+    pub fn calls_service(&self) -> bool {
+        matches!(self.request, Request::CallService { .. })
+    }
+
+    pub fn nacks(&self) -> bool {
+        matches!(self.request, Request::Nack { .. })
+    }
+
+    /// True for `ack` and `nack`.
+    pub fn answers(&self) -> bool {
+        self.acknowledges() || self.nacks()
+    }
+
+    /// The tables that it updates or deletes from.
+    pub fn changed_tables(&self) -> Vec<Relation> {
+        [self.tables_with(WriteKind::Update), self.tables_with(WriteKind::Delete)].concat()
+    }
+
+    pub fn changes_rows(&self) -> bool {
+        !self.changed_tables().is_empty()
+    }
+
+    pub fn changes_rows_of(&self, name: &str) -> bool {
+        self.changed_tables()
+            .into_iter()
+            .any(|table| self.program.short_relation_name(table).eq_ignore_ascii_case(name))
+    }
+
+    /// True if a condition on this table reads a column that is in no unique key.
+    pub fn asks_for_state_of(&self, name: &str) -> bool {
+        self.selected_tables().into_iter().any(|table| {
+            let Some((statement, schema)) = self.statement().zip(self.program.table_schema(table)) else {
+                return false;
+            };
+            let keys = Vec::from_iter(schema.uniques.iter().flat_map(|key| &key.columns));
+            schema.name.eq_ignore_ascii_case(name)
+                && condition_columns(statement, table)
+                    .iter()
+                    .any(|column| !keys.contains(&column))
+        })
+    }
+
+    /// True for a change of an existing row. An insert is the work itself, not its mark, and so is a count.
+    pub fn marks(&self) -> bool {
+        let only_counts = self.counts() && self.counted_columns().len() == self.assignments().len();
+        self.changes_rows() && !only_counts
+    }
+
     pub fn has_effect(&self) -> bool {
-        self.writes() || self.sends()
+        self.writes() && !self.is_log || self.sends()
     }
 
     pub fn is_slow(&self) -> bool {
         self.calls() || matches!(self.request, Request::Sleep(_))
+    }
+
+    /// The time that a `sleep` of a fixed length or a call of an outside party takes.
+    pub fn duration(&self) -> Millis {
+        match self.request {
+            Request::Sleep(Expr::Literal(Value::Interval(time))) => *time,
+            Request::CallOutside { outside, .. } => self.program.outsides[usize::from(*outside)].takes,
+            _ => 0,
+        }
     }
 
     pub fn is_work(&self) -> bool {

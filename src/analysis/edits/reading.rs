@@ -1,9 +1,7 @@
 //! Finds the lines and words that an edit changes. What a program does is for `facts` to say.
 
-use super::table::editable::{Editable, is_on};
 use crate::language::is_uuid_function;
-use crate::language::outline::{Block, Body, Outline, Statement, StatementKind, Word, Words, main_part};
-use crate::model::program::{Request, Service};
+use crate::language::outline::{Block, Body, Statement, Word, Words, main_part};
 
 /// Words that begin a line with a block, or with one statement in its place.
 const WITH_BLOCK: [&str; 13] = [
@@ -14,9 +12,6 @@ const VERBS: [&str; 18] = [
     "ack", "nack", "extend", "done", "fail", "return", "break", "continue", "publish", "call", "sleep", "with",
     "select", "insert", "update", "delete", "commit", "rollback",
 ];
-
-/// Length of a chain of calls that is followed.
-const CALLERS_MAX: usize = 8;
 
 /// The statement of a line; of a `with`, the part that does its work.
 pub fn action<'b>(block: &'b Block<'b>) -> &'b [Word<'b>] {
@@ -48,15 +43,6 @@ pub fn whole_action<'b>(block: &'b Block<'b>) -> &'b [Word<'b>] {
 pub fn does(block: &Block<'_>, verbs: &[&str]) -> bool {
     let words = action(block);
     verbs.iter().any(|verb| words.begins(verb))
-}
-
-pub fn writes(block: &Block<'_>) -> bool {
-    does(block, &["insert", "update", "delete"])
-}
-
-/// True for a message, and for a call of an outside party or another service.
-pub fn sends(block: &Block<'_>) -> bool {
-    does(block, &["publish", "call"])
 }
 
 /// True if it ends the pass or the handler without an error.
@@ -162,107 +148,37 @@ pub fn lines_of<'d>(statement: &Statement<'d>) -> impl Iterator<Item = &'d Block
     blocks.flat_map(Block::descendants)
 }
 
-/// The lines below a block, without error handlers and without the branches that only leave.
-pub fn main_path<'b>(owner: &'b Block<'b>) -> Vec<&'b Block<'b>> {
-    let is_aside = |block: &Block<'_>| {
-        let inner = block.descendants();
-        let leaves = inner.last().is_some_and(|last| exits(last) || does(last, &["fail"]));
-        let is_branch = block.is("if") || block.is("else");
-        block.is("on") || is_branch && leaves && !inner.iter().any(|line| writes(line) || sends(line))
-    };
-    let blocks = owner.children.iter().filter(|block| !is_aside(block));
-    blocks
-        .flat_map(|block| std::iter::once(block).chain(main_path(block)))
-        .collect()
-}
-
-/// The `begin` and `commit` lines on the main path of a trigger.
-pub(super) fn all_borders<'b>(trigger: &'b Block<'b>) -> Vec<&'b Block<'b>> {
-    let is_border = |block: &&Block<'_>| does(block, &["begin", "commit"]);
-    main_path(trigger).into_iter().filter(is_border).collect()
-}
-
-/// The `begin` and `commit` lines of a database on the main path of a trigger.
-pub fn borders<'b>(trigger: &'b Block<'b>, database: &Block<'_>) -> Vec<&'b Block<'b>> {
-    let is_own = |block: &&Block<'_>| is_on(action(block), database);
-    all_borders(trigger).into_iter().filter(is_own).collect()
-}
-
-pub fn service<'d>(editable: &'d Editable<'d>, block: &Block<'_>) -> Option<&'d Service> {
-    let mut services = editable.scenario.program.services.iter();
-    services.find(|service| service.line == block.line)
-}
-
-/// The declaration of the database that the SQL statement in this line goes to.
-pub fn database_at<'d>(editable: &'d Editable<'d>, body: &Body<'_>, line: u32) -> Option<&'d Block<'d>> {
-    let index = service(editable, body.service)?
-        .requests()
-        .find_map(|(_, at_line, request)| match request {
-            Request::Sql { database, .. } if at_line == line => Some(*database),
-            _ => None,
-        });
-    editable.declared("database").nth(usize::from(index?))
-}
-
-/// The database of the work of a block: of its first write that a promise counts, or else of its first write, or of the first one of its
-/// trigger, or the first database of its service.
-pub fn database_of_work<'d>(editable: &'d Editable<'d>, body: &Body<'_>) -> Option<&'d Block<'d>> {
-    let own = || body.of_kind(StatementKind::Write).map(|(_, write)| write.block);
-    let counted = own().find(|write| table(action(write)).is_some_and(|name| is_promised(editable, name)));
-    let first = || main_path(body.trigger).into_iter().find(|block| writes(block));
-    let write = counted.or_else(|| own().next()).or_else(first);
-    write
-        .and_then(|write| database_at(editable, body, write.line))
-        .or_else(|| {
-            let first = service(editable, body.service)?.databases.first()?;
-            editable.declared("database").nth(usize::from(*first))
-        })
-}
-
 /// The `handle` of the same service that a line runs, and the arguments.
 pub fn inlined<'b>(service: &'b Block<'b>, block: &'b Block<'b>) -> Option<(&'b Block<'b>, Vec<&'b [Word<'b>]>)> {
-    let words = &*block.words;
-    let is_call = !block.is("handle") && !writes(block) && !sends(block);
-    let handles = service.children.iter().filter(|child| is_call && child.is("handle"));
-    let mut calls = handles.filter_map(|handle| Some((handle, words.locate(&format!("{} (", handle.name()))?)));
-    let (handle, call) = calls.next()?;
-    Some((handle, words[call.start..].inside()?.items()))
-}
-
-/// True if another service can call this handler more than once: from two places, in a loop, or in a pass that can itself come again.
-pub fn is_called_again(editable: &Editable<'_>, service: &Block<'_>, handle: &Block<'_>) -> bool {
-    let mut callee = (service, handle);
-    // Handlers can call each other in a circle.
-    for _ in 0..CALLERS_MAX {
-        let call = format!("call {} . {}", callee.0.name(), callee.1.name());
-        let mut callers = Vec::new();
-        for service in editable.declared("service") {
-            for trigger in &service.children {
-                let calls = trigger.descendants().into_iter().filter(|block| block.words.has(&call));
-                callers.extend(calls.map(|_| (service, trigger)));
-            }
-        }
-        let [caller] = callers[..] else {
-            // A handler that no other service calls is run by a trigger of its own service.
-            return !callers.is_empty() || callee.1.line != handle.line;
-        };
-        let is_loop = |block: &&Block<'_>| block.is("repeat") || block.is("for") || block.words.has("times");
-        match caller.1 {
-            trigger if trigger.descendants().iter().any(is_loop) => return true,
-            trigger if trigger.is("handle") => callee = caller,
-            trigger => return !trigger.is("at"),
-        }
+    let words = block.words.request();
+    if does(block, &VERBS) || !block.children.is_empty() {
+        return None;
     }
-    true
+
+    // A call ends its line. Before it may stand a condition or a trigger.
+    let open = opening_of_last(words)?;
+    let (name, before) = words[..open].split_last()?;
+    let has_head = WITH_BLOCK.iter().any(|word| before.begins(word));
+    let is_declaration = before.len() == 1 && block.is("handle");
+    if is_declaration || !before.is_empty() && !has_head {
+        return None;
+    }
+
+    let handle = service
+        .children
+        .iter()
+        .find(|child| child.is("handle") && child.name() == name.text)?;
+    Some((handle, words[open..].inside()?.items()))
 }
 
-/// The head of each promise that counts effects or reads a value, split into its effect and the rest.
-pub fn promised<'d>(editable: &'d Editable<'d>) -> Vec<(Vec<Word<'d>>, Vec<Word<'d>>)> {
-    let limits_rows = |promise: &&Block<'_>| {
-        promise.words.begins("promise no") || promise.words.begins("promise at most") && !promise.words.has("most one")
-    };
-    let promises = editable.declared("promise").filter(|promise| !limits_rows(promise));
-    promises.map(head_of).collect()
+/// The index of the parenthesis that the last word closes.
+fn opening_of_last(words: &[Word<'_>]) -> Option<usize> {
+    let mut depth = 0;
+    let open = words.iter().rposition(|word| {
+        depth += i32::from(word.is(")")) - i32::from(word.is("("));
+        depth == 0 && !word.is(";")
+    })?;
+    words[open].is("(").then_some(open)
 }
 
 /// The deeper lines that continue the head of a promise: `for each …`.
@@ -281,19 +197,6 @@ pub fn head_of<'d>(promise: &'d Block<'d>) -> (Vec<Word<'d>>, Vec<Word<'d>>) {
     (effect, rest)
 }
 
-/// True if a promise counts the rows of this table. It then holds business data and is not just an inbox or outbox.
-pub fn is_promised(editable: &Editable<'_>, table: &str) -> bool {
-    let is_named = |words: &[Word<'_>]| {
-        let mut owned = words
-            .windows(3)
-            .filter(|words| !words[0].is("effect") && !words[0].is("cause"));
-        words.has(&format!("from {table}")) || owned.any(|words| words[1].is(".") && words[2].is(table))
-    };
-    promised(editable)
-        .iter()
-        .any(|(effect, rest)| is_named(effect) || is_named(rest))
-}
-
 /// The words of `set` up to the next clause.
 pub(super) fn assignments<'w>(words: &'w [Word<'w>]) -> &'w [Word<'w>] {
     let mut depth = 0;
@@ -304,20 +207,21 @@ pub(super) fn assignments<'w>(words: &'w [Word<'w>]) -> &'w [Word<'w>] {
     &words[..end.unwrap_or(words.len())]
 }
 
-/// For each assignment of an update, its column if it counts up or down, as for stock or attempts.
-pub(super) fn counted_columns<'w>(write: &'w [Word<'w>]) -> Vec<Option<&'w str>> {
-    let counted = |item: &'w [Word<'w>]| match item {
-        [column, _, same, _, ..] if column.text == same.text => Some(column.text),
-        _ => None,
-    };
-    let changes = write
-        .behind("set")
-        .map_or_else(Vec::new, |changes| assignments(changes).items());
-    changes.into_iter().map(counted).collect()
+/// The words behind the `where` of the first select from this table in a line.
+pub fn lookup_condition<'w>(words: &'w [Word<'w>], table: &str) -> Option<&'w [Word<'w>]> {
+    let rest = words.behind(&format!("from {table}"))?;
+    // An alias has up to two words.
+    let clause = rest.locate("where").filter(|clause| clause.start <= 2)?;
+    Some(&rest[clause.end..])
 }
 
-/// True for the `begin` or `commit` of a broker's transaction, which does not cover SQL.
-pub(super) fn is_of_broker(outline: &Outline<'_>, border: &Block<'_>) -> bool {
-    let party = action(border).behind("on").unwrap_or_default();
-    outline.declared("broker").any(|broker| party.begins(broker.name()))
+/// True if a line is this block, or stands in it.
+pub fn encloses(block: &Block<'_>, line: &Block<'_>) -> bool {
+    (block.line..=block.last_line).contains(&line.line)
+}
+
+/// The `on` with its classes, and the statement in the same line.
+pub fn split_handler<'b>(handler: &'b Block<'b>) -> Option<(&'b [Word<'b>], &'b [Word<'b>])> {
+    let commas = handler.words.iter().skip(2).step_by(2).take_while(|word| word.is(","));
+    handler.words.split_at_checked(2 + 2 * commas.count())
 }

@@ -5,12 +5,13 @@
 //! marked comments (`switches/record.rs`), so the way back needs nothing but the text.
 
 mod ack;
-mod consumer;
+
 mod declarations;
 mod guard;
 mod inbox;
 mod locks;
 mod mark;
+mod new_relay;
 mod outbox;
 mod record;
 mod relay;
@@ -19,7 +20,7 @@ mod site;
 mod sites;
 mod version;
 
-use super::table::Editable;
+use super::editable::Editable;
 use super::{fault_places, stated_results};
 
 use crate::base::sorting::SharedSort;
@@ -30,6 +31,7 @@ use site::Site;
 use version::Version;
 pub(super) use {
     ack::{FIRST, LAST},
+    declarations::renewal,
     inbox::SAME,
     locks::WAIT,
     mark::{AFTER, BEFORE},

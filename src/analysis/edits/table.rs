@@ -3,22 +3,21 @@
 mod batches;
 mod claims;
 mod clients;
-pub(super) mod declarations;
-pub(super) mod editable;
+mod declarations;
 mod errors;
 mod guards;
-pub(super) mod inbox;
+mod inbox;
 mod loops;
 mod messages;
-pub(super) mod outbox;
-pub(super) mod promises;
+mod promises;
 mod sequence;
 mod switched;
 mod transactions;
+mod unique_index;
 
-pub(super) use editable::Editable;
-pub(super) use promises::{Weaker, exactly_once_at, is_once_in_unread_queue, takes_no_key, weakened};
+pub(super) use promises::{Weaker, exactly_once_at, is_once_in_unread_queue, weakened};
 
+use super::editable::Editable;
 use crate::base::texts::{self, Language};
 use crate::model::program::FindingKind::{self, *};
 
@@ -104,7 +103,7 @@ pub const EDITS: [Edit; 29] = [
     plain("stable-key", REPEATED, declarations::stable_key),
     with_trade_off("idempotency-key", EditRole::Assumption, declarations::idempotency_key),
     with_trade_off("deduplication", EditRole::Assumption, declarations::deduplication),
-    plain("unique-index", REPEATED, inbox::unique_index),
+    plain("unique-index", REPEATED, unique_index::unique_index),
     plain("more-attempts", GIVEN_UP, declarations::more_attempts),
     plain("no-deduplication", MISSING, declarations::no_deduplication),
     with_trade_off("acknowledge-first", EditRole::AtMostOnce, switched::acknowledge_first),

@@ -3,7 +3,10 @@
 //!
 //! Each veto has a text in `tests/fixtures/offers/vetoes.tsv` whose offers change without it.
 
+mod claims;
+mod errors;
 mod inboxes;
+mod indexes;
 mod locks;
 mod moves;
 mod requests;
@@ -11,8 +14,11 @@ mod runs;
 mod transactions;
 
 use super::candidate::{Candidate, Proposal};
+use super::editable::Editable;
 use super::facts::{BlockFacts, StepFacts};
 use super::read;
+use super::table::Edit;
+use crate::language::parse_if_valid;
 use crate::model::program::Scenario;
 use moves::EditedBlock;
 
@@ -33,6 +39,10 @@ enum Veto {
     InOffer(StepTest),
     /// The same for that choice alone. Its weaker promise does not see work that is left undone.
     InLossyChoice(StepTest),
+    /// A hazard of the edit with this name alone, beside the text that it was made in.
+    HazardOf(&'static str, StepTest),
+    /// The same for the comparison of a block.
+    ChangeBy(&'static str, fn(&EditedBlock<'_>) -> bool),
 }
 
 const VETOES: &[(&str, Veto)] = &[
@@ -80,7 +90,95 @@ const VETOES: &[(&str, Veto)] = &[
     ("misused-transaction", Veto::Run(runs::misuses_transaction)),
     ("hidden-progress", Veto::Run(runs::hides_progress)),
     ("deadlock", Veto::Run(runs::adds_deadlock)),
+    (
+        "hidden-claim",
+        Veto::ChangeBy("one-transaction", transactions::hides_claim),
+    ),
+    (
+        "record-rolled-back",
+        Veto::ChangeBy("one-transaction", transactions::undoes_record_of_call),
+    ),
+    (
+        "request-without-claim",
+        Veto::ChangeBy("mark-after-sending", moves::sends_without_claim),
+    ),
+    (
+        "request-after-record",
+        Veto::ChangeBy("send-after-commit", moves::sends_after_its_record),
+    ),
+    (
+        "failure-skips-entries",
+        Veto::ChangeBy("raise-error", errors::fails_amid_entries),
+    ),
+    (
+        "failure-loses-memory",
+        Veto::ChangeBy("raise-error", errors::fails_with_work_in_memory),
+    ),
+    (
+        "failure-skips-count",
+        Veto::ChangeBy("raise-error", errors::fails_before_count),
+    ),
+    (
+        "ack-covers-rest",
+        Veto::ChangeBy("stop-batch", errors::acknowledges_rest_of_batch),
+    ),
+    (
+        "ack-before-result",
+        Veto::ChangeBy("acknowledge-each", errors::acknowledges_before_result),
+    ),
+    (
+        "lock-row-per-consumer",
+        Veto::ChangeBy("inbox-key", indexes::splits_lock_row),
+    ),
+    (
+        "index-refuses-rows",
+        Veto::ChangeBy("unique-index", indexes::refuses_expected_rows),
+    ),
+    (
+        "duplicate-skips-work",
+        Veto::ChangeBy("unique-index", indexes::skips_work_at_duplicate),
+    ),
+    ("second-sweeper", Veto::HazardOf("reclaim", claims::is_second_sweeper)),
+    (
+        "final-state-swept",
+        Veto::HazardOf("reclaim", claims::sweeps_final_state),
+    ),
+    (
+        "other-state-restored",
+        Veto::HazardOf("reclaim", claims::restores_other_state),
+    ),
+    ("count-repeated", Veto::HazardOf("reclaim", claims::repeats_count)),
+    (
+        "loser-keeps-lock",
+        Veto::ChangeBy("check-claim", claims::loser_skips_release),
+    ),
+    (
+        "result-not-stored",
+        Veto::ChangeBy("keep-state", claims::ignores_unstored_result),
+    ),
 ];
+
+/// The texts of an edit that meet none of the vetoes with its name.
+pub(super) fn allowed_texts(edit: &Edit, original: &Editable<'_>) -> Vec<String> {
+    let mut texts = (edit.propose)(original);
+    if any_veto(&|veto| matches!(veto, Veto::HazardOf(name, _) | Veto::ChangeBy(name, _) if name == edit.name)) {
+        texts.retain(|text| !forbids_edit(edit, original, text));
+    }
+    texts
+}
+
+fn forbids_edit(edit: &Edit, original: &Editable<'_>, text: &str) -> bool {
+    let Some(edited) = parse_if_valid(text) else {
+        return true;
+    };
+    let after = BlockFacts::all(&edited);
+    let blocks = EditedBlock::all((original.text, &original.facts), (text, &after));
+    any_veto(&|veto| match veto {
+        Veto::HazardOf(name, test) => name == edit.name && has_more(&after, &original.facts, test),
+        Veto::ChangeBy(name, applies) => name == edit.name && blocks.iter().any(applies),
+        _ => false,
+    })
+}
 
 /// Runs a proposal. `None` if it is invalid, has a word that its product ignores, or meets a veto.
 pub(super) fn admitted(proposal: Proposal, original: &Candidate) -> Option<Candidate> {
@@ -102,7 +200,7 @@ fn forbids_code(original: &Candidate, text: &str, edited: &Scenario) -> bool {
         Veto::Hazard(test) => has_more(&after, &before, test),
         Veto::Safeguard(test) => has_more(&before, &after, test),
         Veto::Move(applies) => blocks.iter().any(applies),
-        Veto::Run(_) | Veto::InOffer(_) | Veto::InLossyChoice(_) => false,
+        _ => false,
     })
 }
 

@@ -14,6 +14,7 @@ pub struct Body<'o> {
     pub statements: Vec<Statement<'o>>,
 }
 
+#[derive(Clone)]
 pub struct Statement<'o> {
     pub kind: StatementKind,
     pub block: &'o Block<'o>,

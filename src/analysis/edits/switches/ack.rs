@@ -1,12 +1,14 @@
 //! The switch between acknowledging a message before and after the work.
 
 use super::SwitchKind;
-use super::consumer::{Consumer, MessageScope, consumers};
 use super::site::Site;
+use crate::analysis::edits::borders::unindented;
+use crate::analysis::edits::consumer::{Consumer, MessageScope, consumers};
+use crate::analysis::edits::editable::Editable;
+use crate::analysis::edits::facts::StepFacts;
 use crate::analysis::edits::reading::{
-    action, does, exits, is_inline, leaves_pass, lines_of, main_path, statements, whole_action,
+    action, does, exits, is_inline, leaves_pass, lines_of, statements, whole_action,
 };
-use crate::analysis::edits::table::Editable;
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
 
 pub const FIRST: &str = "first";
@@ -36,14 +38,14 @@ fn site<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>) -> Option<Site<
     let at = (consumer.service.name(), place.body().trigger.line);
     let change = move |choice: &str| match choice {
         FIRST => first(editable, &place),
-        _ => last(editable, &place).filter(|_| can_be_last),
+        _ => last(editable, &within_try(&place)).filter(|_| can_be_last),
     };
     Some(Site::new(SwitchKind::Ack, at, (current, &[FIRST, LAST]), change).about(consumer.source))
 }
 
 /// Returns the position of the acknowledgement relative to the work. `None` if either is missing.
 pub fn position(place: &MessageScope<'_>) -> Option<&'static str> {
-    let path = main_path(place.body().trigger);
+    let path = place.main_path();
     let ack = match outermost_ack(place) {
         Some(ack) => ack.block,
         None => path.iter().rfind(|block| settles(place, block, &["ack"]))?,
@@ -62,19 +64,41 @@ pub fn position(place: &MessageScope<'_>) -> Option<&'static str> {
     }
 }
 
+/// The block of a `try` that has the `ack` and the last work, or else the whole scope.
+fn within_try<'d>(place: &MessageScope<'d>) -> MessageScope<'d> {
+    let last = place
+        .body()
+        .statements
+        .iter()
+        .rfind(|statement| lines_of(statement).any(|line| is_work(place, line)));
+    let Some(owner) = last.map(|statement| statement.block).filter(|block| block.is("try")) else {
+        return place.clone();
+    };
+    if outermost_ack(place).is_some() || !owner.children.iter().any(|line| does(line, &["ack"])) {
+        return place.clone();
+    }
+    let start = place.bodies.partition_point(|body| body.owner.line < owner.line);
+    let end = place.bodies.partition_point(|body| body.owner.line <= owner.last_line);
+    MessageScope {
+        bodies: &place.bodies[start..end],
+        ..place.clone()
+    }
+}
+
 /// The first `ack` that is in no branch or loop.
 fn outermost_ack<'d>(place: &MessageScope<'d>) -> Option<&'d Statement<'d>> {
     place.body().next(StatementKind::Acknowledge, 0)
 }
 
 fn is_work(place: &MessageScope<'_>, block: &Block<'_>) -> bool {
-    place.is_work(block) || does(block, &["select"])
+    place.editable.runs(block, StepFacts::is_work) || !is_inline(block) && place.editable.runs(block, StepFacts::reads)
 }
 
 /// A broker's `commit` only makes the acknowledgement take effect, so it does not count as work.
 fn commits_database(place: &MessageScope<'_>, block: &Block<'_>) -> bool {
-    let databases = place.body().service.words.behind("on").unwrap_or_default();
-    does(block, &["commit"]) && action(block).get(2).is_none_or(|party| databases.has(party.text))
+    place
+        .editable
+        .runs(block, |step| step.commits() && !step.is_border_of_broker())
 }
 
 /// True for a statement with one of these verbs that is about the message, or about each message of the batch.
@@ -100,7 +124,7 @@ fn last(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
         editable,
         place,
         old_line: outermost_ack(place).map(|ack| ack.block.line),
-        path: main_path(body.trigger),
+        path: editable.main_path(body.trigger),
     };
 
     // A branch that only acknowledged would now leave the pass before the new `ack`.
@@ -185,18 +209,8 @@ impl MovedAck<'_> {
 /// The start of the last `commit on` a broker, if an acknowledgement is part of that transaction.
 fn broker_commit(editable: &Editable<'_>, body: &Body<'_>) -> Option<usize> {
     let (_, commit) = body.of_kind(StatementKind::Commit).next_back()?;
-    let broker = editable
-        .declared("broker")
-        .find(|broker| commit.request().has(&format!("on {}", broker.name())))?;
-
-    let begin = format!("begin on {}", broker.name());
-    let lines = body.trigger.descendants();
-    let mut inside = lines
-        .iter()
-        .rev()
-        .filter(|line| line.line < commit.block.line)
-        .take_while(|line| !line.words.has(&begin));
-    inside.any(|line| does(line, &["ack"])).then_some(commit.lines.start)
+    let has_ack = editable.block_runs(body.trigger, |step| step.acknowledges() && step.transaction().is_some());
+    (has_ack && editable.runs(commit.block, StepFacts::is_border_of_broker)).then_some(commit.lines.start)
 }
 
 /// The outermost `ack` with its label, comment and handlers, without indentation; or a new one.
@@ -205,12 +219,7 @@ fn ack_line(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String>
         return Some(format!("ack {}", place.message?));
     };
 
-    let indentation = &editable.text[ack.lines.start..ack.block.words.span().start];
-    let lines = editable.text[ack.lines.clone()].lines();
-    let lines: Vec<&str> = lines
-        .map(|line| line.strip_prefix(indentation).unwrap_or(line))
-        .collect();
-    Some(lines.join("\n"))
+    Some(unindented(editable, ack))
 }
 
 /// Puts a line before `done`. `if known done` becomes a block.

@@ -1,13 +1,11 @@
 //! Switches that change a few words: idempotency key, instances, renewal of the lease, broker product.
 
 use super::SwitchKind;
-use super::consumer::consumers;
 use super::site::{OFF, ON, Site};
-use crate::analysis::edits::reading::{action, does, is_called_again, service};
-use crate::analysis::edits::table::Editable;
-use crate::analysis::edits::table::declarations::{renewal, with_key};
-use crate::analysis::edits::table::editable::name_before_columns;
-use crate::base::value::Millis;
+use crate::analysis::edits::consumer::consumers;
+use crate::analysis::edits::editable::{Editable, name_before_columns};
+use crate::analysis::edits::keys::with_key;
+use crate::analysis::edits::reading::{action, does};
 use crate::language::edit::set_product;
 use crate::language::outline::{Block, Body, Splice, Word, WordKind, Words};
 use crate::model::program::product::{self, Clause};
@@ -52,9 +50,10 @@ fn without_keys(editable: &Editable<'_>, columns: &[Word<'_>]) -> Vec<Splice> {
 pub fn instances<'d>(editable: &'d Editable<'d>) -> Vec<Site<'d>> {
     let site = |block: &'d Block<'d>| {
         let has = |word: &str| block.children.iter().any(|trigger| trigger.is(word));
-        let is_called = |trigger: &Block<'_>| trigger.is("handle") && is_called_again(editable, block, trigger);
+        let is_called = |trigger: &Block<'_>| trigger.is("handle") && editable.is_called_again(trigger);
         let is_worker = has("receive") || has("every") || has("follow");
-        let count = service(editable, block)
+        let count = editable
+            .service(block)
             .filter(|_| is_worker || block.children.iter().any(is_called))?
             .instances;
         let change = move |choice: &str| Some(editable.spliced(with_instances(editable, block, count, choice)?));
@@ -121,30 +120,14 @@ pub fn renewals<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<S
             _ => Some(editable.spliced(keeps.iter().map(|keep| (editable.lines(keep), String::new())).collect())),
         };
         let at = (consumer.service.name(), consumer.trigger.line);
-        let is_quick = consumer.lines().all(|block| duration(editable, block) < lease / 2);
+        let is_quick = consumer
+            .lines()
+            .flat_map(|line| editable.steps_at(line))
+            .all(|step| step.duration() < lease / 2);
         let site = Site::new(SwitchKind::Renew, at, (current, &[OFF, ON]), change);
         sites.push(site.about(consumer.source).minor_if(is_quick));
     }
     sites
-}
-
-/// The time that a `sleep` or a call of an outside party takes.
-fn duration(editable: &Editable<'_>, block: &Block<'_>) -> Millis {
-    let mut outsides = editable.scenario.program.outsides.iter();
-    match action(block) {
-        [
-            verb,
-            Word {
-                kind: WordKind::Time(time),
-                ..
-            },
-            ..,
-        ] if verb.is("sleep") => *time,
-        [verb, party, ..] if verb.is("call") => outsides
-            .find(|outside| *outside.record.name == *party.text)
-            .map_or(0, |outside| outside.takes),
-        _ => 0,
-    }
 }
 
 pub fn brokers<'d>(editable: &'d Editable<'d>) -> Vec<Site<'d>> {
@@ -184,4 +167,29 @@ fn missing_keys(editable: &Editable<'_>, broker: &Block<'_>) -> Vec<Splice> {
         (is_own && !has_key && !fields.is_empty()).then(|| editable.appended(fields, ", key = 'all'"))
     };
     editable.service_blocks().filter_map(keyed).collect()
+}
+
+/// Adds `keep` to the block of a `receive`, or removes its limit.
+pub fn renewal(editable: &Editable<'_>, body: &Body<'_>) -> Option<Splice> {
+    let (queue, message) = body.message().filter(|_| body.is_outermost())?;
+    let mut queues = editable.queues();
+    let lease = queues.find(|(block, _)| block.name() == queue)?.1.rules.lease?;
+    let mut requests = editable
+        .lines_run_by(body.trigger)
+        .into_iter()
+        .map(|line| line.words.request());
+    if let Some(keep) = requests.find(|request| request.begins("keep") && !request.begins("keep every")) {
+        let limit = keep.locate("times")?;
+        let is_number = |word: &&Word<'_>| matches!(word.kind, WordKind::Int(_));
+        return keep
+            .get(limit.end)
+            .filter(is_number)
+            .map(|_| editable.removed(&keep[limit.start..=limit.end]));
+    }
+    let every = match lease / 3 {
+        time @ ..1_000 => format!("{}ms", time.max(1)),
+        time => format!("{}s", time / 1_000),
+    };
+    let at = body.lines().start;
+    Some(editable.new_lines(at, at, &format!("keep {message} every {every}")))
 }

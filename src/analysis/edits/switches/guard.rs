@@ -1,13 +1,14 @@
 //! Recognises the statements with which a consumer remembers a message and skips a known one, and changes them.
 
-use super::consumer::MessageScope;
 use super::removal::Removal;
+use crate::analysis::edits::borders::flattened;
+use crate::analysis::edits::consumer::MessageScope;
+use crate::analysis::edits::editable::{Editable, on_database};
+use crate::analysis::edits::facts::StepFacts;
+use crate::analysis::edits::inbox_lines::on_duplicate;
 use crate::analysis::edits::reading::{
-    action, borders, database_at, does, exits, is_about, is_inline, lines_of, located, main_path, statements, table,
-    variable, whole_action, writes,
+    action, does, exits, is_about, is_inline, lines_of, located, statements, table, variable, whole_action,
 };
-use crate::analysis::edits::table::Editable;
-use crate::analysis::edits::table::editable::on_database;
 use crate::language::outline::{Block, Body, Splice, Statement, Words};
 
 /// Limit of inserts examined per trigger, because each one scans all conditions.
@@ -24,13 +25,13 @@ pub struct Guard<'d> {
 
 impl<'d> Guard<'d> {
     pub fn all(editable: &'d Editable<'d>, place: &MessageScope<'d>) -> Vec<Guard<'d>> {
-        let inserts = main_path(place.body().trigger).into_iter();
+        let inserts = place.main_path().into_iter();
         let guards = inserts.filter(|block| does(block, &["insert"])).filter_map(|insert| {
             Some(Guard {
                 editable,
                 place: place.clone(),
                 table: table(action(insert))?,
-                database: database_at(editable, place.body(), insert.line)?,
+                database: editable.database_at(insert)?,
                 insert,
             })
         });
@@ -74,17 +75,16 @@ impl<'d> Guard<'d> {
 
     /// The writes to other tables; if there are none, the remaining work, such as calls and messages.
     pub fn work(&self) -> Vec<&'d Block<'d>> {
-        let mut work = main_path(self.place.body().trigger);
-        work.retain(|block| self.place.is_work(block) && !is_about(action(block), self.table));
-        if work.iter().any(|block| writes(block)) {
-            work.retain(|block| writes(block));
+        let mut work = self.place.main_path();
+        work.retain(|block| self.editable.runs(block, StepFacts::is_work) && !is_about(action(block), self.table));
+        if work.iter().any(|block| self.editable.writes(block)) {
+            work.retain(|block| self.editable.writes(block));
         }
         work
     }
 
     fn is_in_database(&self, work: &Block<'_>) -> bool {
-        let database = database_at(self.editable, self.place.body(), work.line);
-        !writes(work) || database.is_some_and(|database| database.line == self.database.line)
+        !self.editable.writes(work) || self.editable.is_on(work, self.database)
     }
 
     fn transaction_at(&self, line: &Block<'_>) -> Option<&'d Block<'d>> {
@@ -92,7 +92,7 @@ impl<'d> Guard<'d> {
     }
 
     fn borders(&self) -> Vec<&'d Block<'d>> {
-        borders(self.place.body().trigger, self.database)
+        self.editable.borders(self.place.body().trigger, self.database)
     }
 
     /// The work that commits together with the insert.
@@ -123,7 +123,7 @@ impl<'d> Guard<'d> {
                 (None, _) => {}
             }
         }
-        let mut rest = main_path(self.place.body().trigger);
+        let mut rest = self.place.main_path();
         rest.retain(|block| !removal.is_cut(block));
         for pair in rest.windows(2) {
             if does(pair[0], &["begin"]) && does(pair[1], &["commit"]) {
@@ -160,9 +160,9 @@ impl<'d> Guard<'d> {
             .max_by_key(|block| block.line)?;
         let is_between = |block: &&Block<'_>| first.line < block.line && block.line < last.line;
         let has_both = |body: &&Body<'_>| around(body, first).and(around(body, last)).is_some();
-        let body = self.place.bodies.iter().rfind(has_both)?;
+        let body = &flattened(self.editable, self.place.bodies.iter().rfind(has_both)?, false);
         // A branch that ends the pass, or that commits for itself, would lose its work.
-        let path = main_path(body.trigger);
+        let path = self.place.main_path();
         let is_nested = |block: &Block<'_>| {
             body.statements
                 .iter()
@@ -178,6 +178,9 @@ impl<'d> Guard<'d> {
         for border in inner {
             splices.push((self.statement(border)?.lines.clone(), String::new()));
         }
+        if first.line == self.insert.line {
+            splices.extend(self.conflict_as_duplicate().into_iter().flatten());
+        }
         let outer = around(body, last)?;
         let is_in_branch =
             |border: &&&Block<'_>| border.line > last.line && outer.lines.contains(&border.words.span().start);
@@ -192,6 +195,34 @@ impl<'d> Guard<'d> {
             splices.extend(statement.handlers.iter().filter_map(|handler| self.committed(handler)));
         }
         Some(self.editable.spliced(splices))
+    }
+
+    /// Lets a conflict of the insert end the pass, since a rival's look-up does not see the row until the work is committed.
+    /// `None` unless it ignores a conflict, and the pass skips every message that has a row.
+    fn conflict_as_duplicate(&self) -> Option<[Splice; 2]> {
+        let (body, insert) = located(self.place.bodies, self.insert)?;
+        let words = insert.request();
+        let clause = &words[words.locate("on conflict")?.start..words.locate("do nothing")?.end];
+        if variable(self.insert).is_some() || is_inline(self.insert) || !self.asks_only_for_row() {
+            return None;
+        }
+        let handler = on_duplicate(self.editable, body, self.table, Some(format!("rollback{}", self.on())));
+        let lines = self.editable.lines(self.insert);
+        Some([
+            self.editable.removed(clause),
+            self.editable.new_lines(lines.end, lines.start, &handler),
+        ])
+    }
+
+    /// True if neither the look-up nor its `if` asks for the state of the row.
+    fn asks_only_for_row(&self) -> bool {
+        let lines = self.place.body().trigger.descendants();
+        let mut tests = lines.iter().filter(|line| self.is_then_new(line).is_some());
+        if tests.any(|test| test.words.has(".") && !test.words.has("select")) {
+            return false;
+        }
+        let mut steps = lines.iter().flat_map(|line| self.editable.steps_at(line));
+        !steps.any(|step| step.reads() && step.asks_for_state_of(self.table))
     }
 
     /// Moves the `commit` that ends a branch behind it, because a pass that skips the branch must commit, too.
@@ -210,7 +241,7 @@ impl<'d> Guard<'d> {
         let lines = &handler.children;
         let ends_transaction = lines.iter().any(|line| does(line, &["commit", "rollback"]));
         let is_open = handler.is("on") && lines.iter().any(exits) && !ends_transaction;
-        let write = self.statement(lines.iter().rfind(|line| is_open && writes(line))?)?;
+        let write = self.statement(lines.iter().rfind(|line| is_open && self.editable.writes(line))?)?;
         let commit = format!("commit{}", self.on());
         Some(self.editable.new_lines(write.lines.end, write.lines.start, &commit))
     }
@@ -237,20 +268,22 @@ impl<'d> Guard<'d> {
         splices
     }
 
-    /// The `commit` behind the statement with the last work, or within it if it acknowledges.
+    /// The `commit` behind the statement with the last work, or within it if it acknowledges or is a `try`.
     fn closed(&self, outer: &Statement<'d>, last: &Block<'_>, work: &[&Block<'_>]) -> Option<Splice> {
-        let path = main_path(self.place.body().trigger);
-        let is_ack = |block: &&Block<'_>| does(block, &["ack"]) && path.iter().any(|step| step.line == block.line);
-        let lines = match lines_of(outer).find(is_ack) {
-            None => &outer.lines,
-            Some(_) => {
-                let (branch, statement) = located(self.place.bodies, last).filter(|_| !is_inline(last))?;
-                let is_elsewhere = |block: &&Block<'_>| {
-                    outer.lines.contains(&block.words.span().start) && around(branch, block).is_none()
-                };
-                (!work.iter().any(is_elsewhere)).then_some(&statement.lines)?
+        let path = self.place.main_path();
+        let is_ack = |block: &Block<'_>| does(block, &["ack"]) && path.iter().any(|step| step.line == block.line);
+        let ends_try =
+            outer.block.is("try") && outer.block.children.iter().any(|line| line.line == last.line) && !is_inline(last);
+        let mut lines = &outer.lines;
+        if ends_try || lines_of(outer).any(is_ack) {
+            let (branch, statement) = located(self.place.bodies, last).filter(|_| !is_inline(last))?;
+            let is_elsewhere =
+                |block: &&Block<'_>| outer.lines.contains(&block.words.span().start) && around(branch, block).is_none();
+            if work.iter().any(is_elsewhere) {
+                return None;
             }
-        };
+            lines = &statement.lines;
+        }
         Some(
             self.editable
                 .new_lines(lines.end, lines.start, &format!("commit{}", self.on())),

@@ -2,15 +2,15 @@
 
 use super::SwitchKind;
 use super::site::Site;
+use crate::analysis::edits::borders::{flattened, moved_beside};
+use crate::analysis::edits::editable::{Editable, on_database};
+use crate::analysis::edits::facts::StepFacts;
 use crate::analysis::edits::reading::{
-    action, borders, database_at, does, is_about, is_inline, leaves_pass, lines_of, located, main_path, sends, table,
-    whole_action,
+    action, does, is_about, is_inline, leaves_pass, lines_of, located, table, whole_action,
 };
-use crate::analysis::edits::table::Editable;
-use crate::analysis::edits::table::editable::on_database;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, Words};
 
-const NONE: &str = "none";
+pub(super) const NONE: &str = "none";
 pub const WAIT: &str = "wait";
 pub(super) const SKIP: &str = "skip";
 
@@ -18,7 +18,7 @@ pub(super) const SKIP: &str = "skip";
 pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site<'d>> {
     let outermost = bodies.iter().filter(|body| body.is_outermost());
     let site = |body: &'d Body<'d>| {
-        let path = main_path(body.trigger);
+        let path = editable.main_path(body.trigger);
         path.iter().find_map(|block| site(editable, bodies, block, &path))
     };
     outermost.filter_map(site).collect()
@@ -30,11 +30,10 @@ fn site<'d>(
     block: &'d Block<'d>,
     path: &[&'d Block<'d>],
 ) -> Option<Site<'d>> {
-    let select = select(block)?;
+    let line = editable.unwrapped(block);
+    let select = select(line)?;
     let name = table(select)?;
-    let changes = |other: &&Block<'_>| {
-        other.line >= block.line && does(other, &["update", "delete"]) && is_about(action(other), name)
-    };
+    let changes = |other: &&Block<'_>| other.line >= block.line && editable.changes_rows_of(other, name);
     let last_change = path.iter().copied().rfind(changes)?;
     let (body, _) = located(bodies, block)?;
     let (query, lock) = select.split_at(lock_start(select));
@@ -52,12 +51,17 @@ fn site<'d>(
             _ => " for update",
         };
         let mut splices = vec![(query.span().end..select.span().end, clause.to_owned())];
-        if does(block, &["select"]) {
-            splices.extend(held_until(editable, body, block, last_change)?);
+        if does(line, &["select"]) {
+            splices.extend(held_until(
+                editable,
+                &flattened(editable, body, false),
+                block,
+                last_change,
+            )?);
         }
         Some(editable.spliced(splices))
     };
-    let at = (body.service.name(), block.line);
+    let at = (body.service.name(), line.line);
     Some(Site::new(SwitchKind::Locks, at, (current, &[NONE, WAIT, SKIP]), change).about(name))
 }
 
@@ -89,8 +93,8 @@ fn lock_start(select: &[Word<'_>]) -> usize {
 
 /// A lock ends with its transaction, so the select needs one that lasts until the rows are changed. `None` if commits are in the way.
 fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, change: &Block<'_>) -> Option<Vec<Splice>> {
-    let database = database_at(editable, body, select.line)?;
-    let borders = borders(body.trigger, database);
+    let database = editable.database_at(editable.unwrapped(select))?;
+    let borders = editable.borders(body.trigger, database);
     if editable.transaction_at(select, Some(database)).is_some() {
         return Some(Vec::new());
     }
@@ -108,12 +112,12 @@ fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, chan
     let mut splices = match between[..] {
         [] => Some(vec![
             editable.new_lines(start, start, &format!("begin{on}")),
-            editable.new_lines(last.lines.end, start, &format!("commit{on}")),
+            editable.new_lines(last.lines.end, last.lines.start, &format!("commit{on}")),
         ]),
         [begin] => {
             let begin =
                 Some(&body.statements[index(begin)?]).filter(|statement| statement.kind == StatementKind::Begin)?;
-            Some(editable.moved(&begin.lines, start))
+            Some(moved_beside(editable, begin, start, first))
         }
         // The transaction of a branch or loop grows to include the select.
         [begin, commit]
@@ -122,7 +126,8 @@ fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, chan
             let inner = body.statements[index(select)?..=index(change)?]
                 .iter()
                 .flat_map(lines_of);
-            let ends = |line: &Block<'_>| leaves_pass(line) || sends(line) || does(line, &["ack", "nack"]);
+            let ends =
+                |line: &Block<'_>| leaves_pass(line) || editable.sends(line) || editable.runs(line, StepFacts::answers);
             let is_plain = [begin, commit].iter().all(|own| !is_inline(own)) && !inner.into_iter().any(ends);
             is_plain.then(|| {
                 vec![
@@ -130,7 +135,9 @@ fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, chan
                     (editable.lines(begin), String::new()),
                     (
                         editable.lines(commit),
-                        editable.new_lines(last.lines.end, start, &format!("commit{on}")).1,
+                        editable
+                            .new_lines(last.lines.end, last.lines.start, &format!("commit{on}"))
+                            .1,
                     ),
                 ]
             })

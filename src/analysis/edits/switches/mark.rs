@@ -2,10 +2,9 @@
 
 use super::SwitchKind;
 use super::site::Site;
-use crate::analysis::edits::reading::{
-    action, bodies_of, does, is_about, is_inline, lines_of, mentions, sends, table, variable,
-};
-use crate::analysis::edits::table::Editable;
+use crate::analysis::edits::editable::Editable;
+use crate::analysis::edits::facts::BlockFacts;
+use crate::analysis::edits::reading::{action, bodies_of, does, is_inline, lines_of, mentions, table, variable};
 use crate::language::outline::{Block, Body, Statement, StatementKind};
 use std::ops::Range;
 
@@ -25,12 +24,12 @@ pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site
 fn site<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>) -> Option<Site<'d>> {
     let statements = &*body.statements;
     let is_sending =
-        |statement: &Statement<'_>| lines_of(statement).any(|block| sends(block) || does(block, &["confirm"]));
+        |statement: &Statement<'_>| lines_of(statement).any(|block| editable.sends(block) || does(block, &["confirm"]));
     let first = statements
         .iter()
         .position(is_sending)
         .filter(|_| !body.owner.is("on"))?;
-    let is_mark = |index: &usize| is_mark(body, statements[*index].block);
+    let is_mark = |index: &usize| is_mark(editable, body, statements[*index].block);
     let later: Vec<usize> = (first + 1..statements.len()).filter(is_mark).collect();
     let (current, marks) = match later.is_empty() {
         true => (BEFORE, vec![(0..first).rfind(is_mark)?]),
@@ -41,7 +40,11 @@ fn site<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>) -> Option<Site<'d>> 
     let last = statements[..end].iter().rposition(is_sending)?;
     let requests = statements[first].lines.start..statements[last].lines.end;
     let at = (body.service.name(), body.trigger.line);
-    let marked = table(statements[marks[0]].main_part())?;
+    let marked = table(action(editable.unwrapped(statements[marks[0]].block)))?;
+    // If the method that sends also marks the row, the earlier write is a claim.
+    if current == BEFORE && editable.changes_rows_of(statements[last].block, marked) {
+        return None;
+    }
     let change = move |choice: &str| {
         let splices = match transaction(body, marks[0]).filter(|marking| !marking.contains(&requests.start)) {
             Some(marking) => editable.moved(&requests, if choice == BEFORE { marking.end } else { marking.start }),
@@ -63,26 +66,42 @@ fn site<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>) -> Option<Site<'d>> 
 fn with_assignments(editable: &Editable<'_>, earlier: &[Statement<'_>], mark: &Statement<'_>) -> Range<usize> {
     let prepares = |statement: &&Statement<'_>| {
         let is_read = variable(statement.block).is_some_and(|name| mentions(&mark.block.words, name));
-        is_read && editable.steps_at(statement.block).next().is_none()
+        is_read && editable.steps_run_by(statement.block).is_empty()
     };
     let first = earlier.iter().rev().take_while(prepares).last();
     first.map_or(mark.lines.start, |first| first.lines.start)..mark.lines.end
 }
 
 /// True for an update or delete that marks a polled or followed row as done. A claim, whose result is used, does not count.
-fn is_mark(body: &Body<'_>, block: &Block<'_>) -> bool {
-    let is_change = does(block, &["update", "delete"]) && variable(block).is_none() && !is_inline(block);
-    let Some(marked) = table(action(block)).filter(|_| is_change) else {
+fn is_mark(editable: &Editable<'_>, body: &Body<'_>, block: &Block<'_>) -> bool {
+    let line = editable.unwrapped(block);
+    let Some(step) = editable
+        .steps_at(line)
+        .find(|step| step.changes_rows() && !step.has_result)
+    else {
         return false;
     };
-    let is_standing = |trigger: &Block<'_>| ["every", "follow", "start"].iter().any(|word| trigger.is(word));
-    let reads = |trigger: &Block<'_>| {
-        let mut lines = trigger.descendants().into_iter();
-        lines.any(|line| variable(line).is_some() && is_about(action(line), marked))
+    if is_inline(line) {
+        return false;
+    }
+
+    let reads_rows = |pass: &BlockFacts<'_>| {
+        pass.steps
+            .iter()
+            .any(|other| other.has_result && step.changed_tables().into_iter().any(|table| other.uses(table)))
     };
-    let mut triggers = body.service.children.iter();
-    let is_helper = body.trigger.is("handle") && triggers.any(|trigger| is_standing(trigger) && reads(trigger));
-    is_standing(body.trigger) || body.owner.is("for") && reads(body.trigger) || is_helper
+    let mut passes = editable
+        .facts
+        .iter()
+        .filter(|pass| pass.steps.iter().any(|other| other.line == step.line));
+    passes.any(|pass| {
+        let mut siblings = editable
+            .facts
+            .iter()
+            .filter(|other| other.block.service == pass.block.service);
+        let is_helper = pass.is_handler() && siblings.any(|other| other.is_standing() && reads_rows(other));
+        pass.is_standing() || body.owner.is("for") && reads_rows(pass) || is_helper
+    })
 }
 
 /// The lines from `begin` to `commit` around the statement at this index, if both are in its block.

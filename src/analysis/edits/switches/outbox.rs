@@ -1,17 +1,14 @@
 //! The switch between sending directly and sending through an outbox.
 
 use super::SwitchKind;
+use super::new_relay::{is_request, with_relay};
 use super::relay::{Relay, relays};
 use super::removal::Removal;
 use super::site::{OFF, ON, Site};
-use crate::analysis::edits::reading::{
-    action, bodies_of, borders, database_at, database_of_work, does, head_of, is_about, is_inline, is_promised,
-    located, main_path, mentions, name, sends, table, writes,
-};
-use crate::analysis::edits::table::Editable;
-use crate::analysis::edits::table::editable::tables;
-use crate::analysis::edits::table::outbox::with_relay;
-use crate::analysis::edits::table::promises::{of_own_row, with_waiting};
+use crate::analysis::edits::editable::{Editable, tables};
+use crate::analysis::edits::facts::{BlockFacts, is_promised};
+use crate::analysis::edits::reading::{action, does, head_of, is_about, is_inline, located, mentions, name, table};
+use crate::analysis::edits::waiting::{of_own_row, with_waiting};
 use crate::language;
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
 
@@ -24,13 +21,20 @@ pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site
     let mut sites: Vec<Site<'d>> = standing.filter_map(|relay| relayed(editable, bodies, relay)).collect();
     let marking = super::mark::sites(editable, bodies);
     for body in bodies {
-        let is_relay = ["every", "follow"].iter().any(|word| body.trigger.is(word))
-            || marking.iter().any(|site| site.line == body.trigger.line);
+        let is_relay = editable.is_run_by(body.trigger, BlockFacts::fetches_rows)
+            || editable
+                .pass_of(body.trigger)
+                .iter()
+                .any(|line| marking.iter().any(|site| site.line == line.line));
         let starts = body.of_kind(StatementKind::Send).filter(|(at, send)| {
             let continues = at
                 .checked_sub(1)
-                .is_some_and(|before| body.statements[before].kind == StatementKind::Send);
-            !is_relay && !continues && !body.owner.is("on") && !is_stored(&relays, body, send.block)
+                .is_some_and(|before| is_request(&body.statements[before]));
+            is_request(send)
+                && !is_relay
+                && !continues
+                && !body.owner.is("on")
+                && !is_stored(editable, &relays, send.block)
         });
         sites.extend(starts.filter_map(|(at, _)| direct(editable, body, at)));
     }
@@ -38,16 +42,18 @@ pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site
 }
 
 /// True if the request is stored already: it sends a row that is then marked, or a relay sends it too if this attempt fails.
-fn is_stored(relays: &[Relay<'_>], body: &Body<'_>, send: &Block<'_>) -> bool {
-    let lines = body.trigger.descendants();
+fn is_stored(editable: &Editable<'_>, relays: &[Relay<'_>], send: &Block<'_>) -> bool {
+    let lines = editable.pass_of(send);
     relays.iter().any(|relay| {
-        let mut table_writes = lines
+        let writes_table = |line: &&Block<'_>| editable.writes(line) && is_about(action(line), relay.table);
+        if editable
+            .lines_run_by(relay.trigger)
             .iter()
-            .filter(|block| writes(block) && is_about(action(block), relay.table));
-        match relay.trigger.line == body.trigger.line {
-            true => table_writes.any(|block| block.line > send.line),
-            false => table_writes.next().is_some() && relay.sends.iter().any(|relayed| target(relayed) == target(send)),
+            .any(|line| line.line == send.line)
+        {
+            return lines.iter().skip_while(|line| line.line != send.line).any(writes_table);
         }
+        lines.iter().any(writes_table) && relay.sends.iter().any(|relayed| target(relayed) == target(send))
     })
 }
 
@@ -67,15 +73,15 @@ fn site<'d>(
 }
 
 fn direct<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>, at: usize) -> Option<Site<'d>> {
-    main_path(body.trigger).into_iter().find(|block| writes(block))?;
-    let database = database_of_work(editable, body)?;
+    editable.first_write(body.trigger)?;
+    let database = editable.database_of_work(body)?;
     let send = &body.statements[at];
     Some(site((body, send), send.block, OFF, move |_| {
         let splices = begun_late(with_relay(editable, body, database, at)?, &body.statements[..at]);
         let outbox = format!("{}.{}", database.name(), editable.free_table(body, database, "outbox"));
         let group = body.statements[at..]
             .iter()
-            .take_while(|statement| statement.kind == StatementKind::Send);
+            .take_while(|statement| is_request(statement));
         let waiting = waiting(
             editable,
             &group.map(|statement| target(statement.block)).collect::<Vec<_>>(),
@@ -151,19 +157,19 @@ fn waiting(editable: &Editable<'_>, targets: &[&str], outbox: &str) -> Vec<Splic
 /// The site of an existing outbox. `None` if a promise names its table or a table that the relay writes: that is business data.
 fn relayed<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>], relay: &Relay<'d>) -> Option<Site<'d>> {
     let outbox = relay.table;
-    let written = relay.trigger.descendants().into_iter().filter(|block| writes(block));
+    let written = editable
+        .lines_run_by(relay.trigger)
+        .into_iter()
+        .filter(|block| editable.writes(block));
     let mut used = written.filter_map(|block| table(action(block))).chain([outbox]);
-    let database = database_of(editable, bodies, relay).filter(|_| !used.any(|table| is_promised(editable, table)))?;
-    let is_there = |body: &Body<'_>, insert: &Block<'_>| {
-        database_at(editable, body, insert.line).is_some_and(|other| other.line == database.line)
-    };
+    let database = database_of(editable, relay).filter(|_| !used.any(|table| is_promised(editable.scenario, table)))?;
     let mut producers: Vec<Producer<'d>> = Vec::new();
     for insert in editable
         .service_blocks()
         .filter(|block| does(block, &["insert"]) && is_about(action(block), outbox))
     {
         let producer = located(bodies, insert).filter(|_| !is_inline(insert))?;
-        producers.extend(is_there(producer.0, insert).then_some(producer));
+        producers.extend(editable.is_on(insert, database).then_some(producer));
     }
     let (first, send) = (*producers.first()?, *relay.sends.first()?);
     Some(site(first, send, ON, move |_| {
@@ -171,16 +177,13 @@ fn relayed<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>], relay: &Relay
     }))
 }
 
-fn database_of<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>], relay: &Relay<'_>) -> Option<&'d Block<'d>> {
-    let body = bodies_of(bodies, relay.trigger).first()?;
+fn database_of<'d>(editable: &'d Editable<'d>, relay: &Relay<'_>) -> Option<&'d Block<'d>> {
     let has_table = |database: &&Block<'_>| {
         mentions(&relay.service.words[2..], database.name())
             && tables(database).any(|(name, _)| name.eq_ignore_ascii_case(relay.table))
     };
     let declared = || editable.declared("database").find(has_table);
-    database_at(editable, body, relay.source.line)
-        .filter(has_table)
-        .or_else(declared)
+    editable.database_at(relay.source).filter(has_table).or_else(declared)
 }
 
 /// Removes the relay and the table. Each producer sends its request directly after its commit.
@@ -191,19 +194,23 @@ fn sent_directly<'d>(
     producers: &[Producer<'d>],
 ) -> Option<String> {
     let mut relays = relays(editable);
-    let is_there =
-        |relay: &Relay<'_>| database_of(editable, bodies, relay).is_some_and(|other| other.line == database.line);
+    let is_there = |relay: &Relay<'_>| database_of(editable, relay).is_some_and(|other| other.line == database.line);
     relays.retain(|relay| relay.is_standing() && relay.table.eq_ignore_ascii_case(outbox) && is_there(relay));
     let relay = relays.first().filter(|relay| sends_each_row_alike(bodies, relay))?;
     let (mut removal, mut splices) = (Removal::new(editable), Vec::new());
     for (body, insert) in producers {
-        let mut sending = body.trigger.descendants().into_iter().filter(|block| sends(block));
+        let mut sending = body
+            .trigger
+            .descendants()
+            .into_iter()
+            .filter(|block| editable.sends(block));
         let sends_already = sending.any(|block| target(block) == target(relay.sends[0]));
         let rows = Some(inserted_rows(database, outbox, insert.main_part())?).filter(|_| !sends_already)?;
         let requests = rows
             .iter()
             .flat_map(|row| relay.sends.iter().map(move |send| relay.request(editable, send, row)));
-        let commit = borders(body.trigger, database)
+        let commit = editable
+            .borders(body.trigger, database)
             .into_iter()
             .find(|border| border.line > insert.block.line);
         let commit = commit.and_then(|commit| located(std::slice::from_ref(*body), commit));
@@ -214,7 +221,10 @@ fn sent_directly<'d>(
     }
     for relay in &relays {
         let is_gone = |child: &Block<'_>| {
-            child.is("memory") || child.is("client") || relays.iter().any(|other| other.trigger.line == child.line)
+            child.is("memory")
+                || child.is("client")
+                || relays.iter().any(|other| other.trigger.line == child.line)
+                || editable.is_method(child)
         };
         match relay.service.children.iter().all(is_gone) {
             true => removal.cut_declaration(relay.service),

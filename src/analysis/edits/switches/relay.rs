@@ -1,7 +1,8 @@
 //! Recognises a relay: a trigger that reads the rows of a table and sends their fields.
 
-use crate::analysis::edits::reading::{action, does, sends, table, variable};
-use crate::analysis::edits::table::Editable;
+use crate::analysis::edits::editable::Editable;
+use crate::analysis::edits::facts::StepFacts;
+use crate::analysis::edits::reading::{action, does, table, variable};
 use crate::language::outline::{Block, Word, Words};
 
 pub struct Relay<'d> {
@@ -20,32 +21,28 @@ pub struct Relay<'d> {
 pub fn relays<'d>(editable: &'d Editable<'d>) -> Vec<Relay<'d>> {
     let mut all = Vec::new();
     for service in editable.declared("service") {
-        all.extend(
-            service
-                .children
-                .iter()
-                .filter_map(|trigger| Relay::of(service, trigger)),
-        );
+        let triggers = service.children.iter().filter(|trigger| !editable.is_method(trigger));
+        all.extend(triggers.filter_map(|trigger| Relay::of(editable, service, trigger)));
     }
     all
 }
 
 impl<'d> Relay<'d> {
-    fn of(service: &'d Block<'d>, trigger: &'d Block<'d>) -> Option<Relay<'d>> {
-        let blocks = trigger.descendants();
+    fn of(editable: &'d Editable<'d>, service: &'d Block<'d>, trigger: &'d Block<'d>) -> Option<Relay<'d>> {
+        let blocks = editable.lines_run_by(trigger);
         blocks.iter().copied().find_map(|source| {
-            let (table, row) = rows(source, &blocks)?;
+            let (table, row) = rows(editable, source, &blocks)?;
             let field = format!("{row} .");
             let of_row = |name: &Word<'_>| assigned_value(&blocks, name).is_some_and(|value| value.has(&field));
-            let sending = blocks
-                .iter()
-                .copied()
-                .filter(|block| sends(block) && (action(block).has(&field) || action(block).iter().any(of_row)));
+            let sending = blocks.iter().copied().filter(|block| {
+                editable.steps_at(block).any(StepFacts::sends)
+                    && (action(block).has(&field) || action(block).iter().any(of_row))
+            });
             Some(Relay {
                 service,
                 trigger,
                 table,
-                source,
+                source: editable.unwrapped(source),
                 row,
                 sends: Some(sending.collect::<Vec<_>>()).filter(|sends| !sends.is_empty())?,
             })
@@ -63,7 +60,7 @@ impl<'d> Relay<'d> {
         let words = action(send);
         // Nothing would wait for the confirmation.
         let words = &words[..words.locate("async").map_or(words.len(), |found| found.start)];
-        self.with_values(editable, words, row, &self.trigger.descendants())
+        self.with_values(editable, words, row, &editable.lines_run_by(self.trigger))
     }
 
     /// Also replaces each variable that one of these lines takes from the row.
@@ -115,11 +112,11 @@ impl<'d> Relay<'d> {
 /// The expression that one of these lines assigns to a variable. `None` for the result of a request.
 fn assigned_value<'b>(lines: &[&'b Block<'b>], name: &Word<'_>) -> Option<&'b [Word<'b>]> {
     let line = lines.iter().find(|line| variable(line) == Some(name.text))?;
-    Some(action(line)).filter(|value| table(value).is_none() && !sends(line))
+    Some(action(line)).filter(|value| table(value).is_none() && !does(line, &["publish", "call"]))
 }
 
 /// The table whose rows a line gives, and the variable that has one of them.
-fn rows<'d>(source: &'d Block<'d>, blocks: &[&'d Block<'d>]) -> Option<(&'d str, &'d str)> {
+fn rows<'d>(editable: &'d Editable<'d>, source: &'d Block<'d>, blocks: &[&'d Block<'d>]) -> Option<(&'d str, &'d str)> {
     if source.is("follow") {
         let last = source.words.iter().rposition(|word| word.is("as"))?;
         return Some((table(&source.words)?, source.words.get(last + 1)?.text));
@@ -127,10 +124,11 @@ fn rows<'d>(source: &'d Block<'d>, blocks: &[&'d Block<'d>]) -> Option<(&'d str,
     if source.is("for") {
         return Some((table(source.words.inside()?)?, source.name()));
     }
-    let list = variable(source).filter(|_| !does(source, &["insert"]))?;
+    let request = editable.unwrapped(source);
+    let list = variable(source).filter(|_| !does(request, &["insert"]))?;
     let is_loop = |block: &&&Block<'_>| block.is("for") && block.words.get(3).is_some_and(|word| word.text == list);
     let row = blocks.iter().find(is_loop).map_or(list, |block| block.name());
-    Some((table(action(source))?, row))
+    Some((table(action(request))?, row))
 }
 
 /// Converts an inserted SQL value to an expression: variables lose their colon. A column that the insert omits becomes a fresh id.

@@ -1,26 +1,17 @@
 //! Edits for batches, partly failed requests and parallel handlers.
 
-use super::editable::{Editable, free};
-use crate::analysis::edits::reading::{action, does};
+use crate::analysis::edits::editable::{Editable, free};
+use crate::analysis::edits::facts::StepFacts;
+use crate::analysis::edits::reading::{action, does, is_inline, split_handler};
 use crate::language::outline::{Block, Splice, Word, Words};
 
 /// A failure ends the loop over a batch, so that no later message overtakes.
 pub fn stop_batch(editable: &Editable<'_>) -> Vec<String> {
     let receivers = editable.service_blocks();
     let batches = receivers.filter(|block| block.is("receive") && block.words.has("batch"));
-    // An acknowledgement of the whole batch would also cover the messages behind the failed one.
-    let acks_all = |batch: &Block<'_>| {
-        let is_ack = |line: &&Block<'_>| line.words.request().begins("ack");
-        let ack = batch.children.iter().rfind(is_ack);
-        let name = batch.words.behind("as").and_then(<[Word<'_>]>::first);
-        let nacks = batch.descendants().iter().any(|line| line.words.has("nack"));
-        !nacks
-            && ack
-                .zip(name)
-                .is_some_and(|(ack, name)| ack.words.has(&format!("ack {}", name.text)))
-    };
-    let batches = batches.filter(|batch| !acks_all(batch));
-    let loops = batches.flat_map(Block::descendants).filter(|block| block.is("for"));
+    let loops = batches
+        .flat_map(|batch| editable.lines_run_by(batch))
+        .filter(|block| block.is("for"));
     editable.texts(loops.map(|block| {
         let handlers = block.descendants().into_iter().filter(|line| line.is("on"));
         handlers.filter_map(|handler| with_break(editable, handler)).collect()
@@ -41,8 +32,7 @@ fn with_break(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Splice> {
     if let Some(first) = handler.children.first() {
         return Some(editable.new_lines(lines.end, editable.lines(first).start, "break"));
     }
-    let commas = handler.words.iter().skip(2).step_by(2).take_while(|word| word.is(","));
-    let (head, statement) = handler.words.split_at_checked(2 + 2 * commas.count())?;
+    let (head, statement) = split_handler(handler)?;
     let block = format!("{}\n  {}\n  break", editable.code(head), editable.code(statement));
     Some((lines.clone(), editable.new_lines(lines.start, lines.start, &block).1))
 }
@@ -62,7 +52,7 @@ pub fn one_handler(editable: &Editable<'_>) -> Vec<String> {
 /// The consumer holds no message whose time runs out while it works on another one.
 pub fn fetch_one(editable: &Editable<'_>) -> Vec<String> {
     let receivers = editable.service_blocks().filter(|block| block.is("receive"));
-    let slow = receivers.filter(|block| block.descendants().iter().any(|line| does(line, &["call", "sleep"])));
+    let slow = receivers.filter(|block| editable.block_runs(block, StepFacts::is_slow));
     editable.texts(slow.filter_map(|block| {
         let splices = Vec::from_iter(["prefetch", "batch"].iter().filter_map(|word| set_to_one(block, word)));
         Some(splices).filter(|own| !own.is_empty())
@@ -76,7 +66,7 @@ fn set_to_one(receiver: &Block<'_>, word: &str) -> Option<Splice> {
 
 /// A request with `for each` is repeated with its failed entries, unless the program reads that list itself.
 pub fn resend_failed(editable: &Editable<'_>) -> Vec<String> {
-    let triggers = editable.declared("service").flat_map(|service| &service.children);
+    let triggers = editable.service_members();
     editable.each(triggers.flat_map(|trigger| {
         let steps = trigger.descendants().into_iter();
         steps.filter_map(move |step| in_loop(editable, trigger, step))
@@ -85,11 +75,12 @@ pub fn resend_failed(editable: &Editable<'_>) -> Vec<String> {
 
 fn in_loop(editable: &Editable<'_>, trigger: &Block<'_>, step: &Block<'_>) -> Option<Splice> {
     let request = step.words.request();
-    let is_write = ["call", "publish", "insert", "update", "delete"]
-        .iter()
-        .any(|verb| request.begins(verb));
     // `for each ITEM in LIST`
-    let list_at = request.locate("for each").filter(|_| is_write)?.end + 2;
+    let list_at = request
+        .locate("for each")
+        .filter(|_| editable.has_effect(step) && !is_inline(step))?
+        .end
+        + 2;
     let (entry, rest) = request.split_at_checked(list_at)?;
     let (list, within) = rest.split_at(rest.locate("within").map_or(rest.len(), |word| word.start));
     let uses = |name: &str| {

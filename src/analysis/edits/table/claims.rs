@@ -1,11 +1,11 @@
 //! The edit that takes back the claim of a worker which does not finish its row.
 
-use super::editable::Editable;
-use crate::analysis::edits::reading::{
-    action, assignments, does, inlined, is_about, mentions, name, resolved, sends, writes,
-};
+use crate::analysis::edits::editable::Editable;
+use crate::analysis::edits::facts::{BlockFacts, StepFacts, WriteKind};
+use crate::analysis::edits::reading::{action, assignments, mentions, resolved, table};
 use crate::base::value::Millis;
-use crate::language::outline::{Block, Body, Splice, Word, WordKind, Words};
+use crate::language::outline::{Block, Splice, Word, WordKind, Words};
+use crate::model::program::{Relation, TriggerKind};
 
 const MINUTE: Millis = 60_000;
 
@@ -15,167 +15,174 @@ const MARGIN: Millis = 3;
 /// Stores the time of each claim, and adds a service that releases old ones.
 pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
-    let bodies = editable.bodies();
-    // Nothing would take a released row again without a poller. A receiver needs one that sends the row to its queue.
-    let is_polled = |body: &&Body<'_>| {
-        let polls = bodies.iter().filter(|own| own.trigger.is("every"));
-        let publish = format!("publish {}", body.trigger.name());
-        body.trigger.is("every")
-            || body.trigger.is("receive")
-                && polls
-                    .flat_map(|own| own.trigger.descendants())
-                    .any(|line| line.words.has(&publish))
-    };
-    for body in bodies.iter().filter(|body| body.is_outermost()).filter(is_polled) {
-        let lines = body.trigger.descendants();
-        // An update in an error handler records a failure. It neither claims the row nor finishes it.
-        let handlers = lines.iter().filter(|line| line.is("on"));
-        let handled = Vec::from_iter(handlers.map(|handler| handler.line..=handler.last_line));
-        let is_handling = |line: &Block<'_>| handled.iter().any(|own| own.contains(&line.line));
-        let is_followed = |claim: &Block<'_>| {
-            // Without a later change of its table, the update is the final state of the row.
-            let own = action(claim).behind("update").and_then(name).unwrap_or_default();
-            let ends = |later: &Block<'_>| does(later, &["update", "delete"]) && is_about(action(later), own);
-            // Without work between them, they are two outcomes of one decision.
-            let works = |line: &Block<'_>| {
-                !ends(line)
-                    && (writes(line) || sends(line) || does(line, &["sleep"]) || inlined(body.service, line).is_some())
-            };
-            let later = lines.iter().filter(|later| later.line > claim.line);
-            later
-                .skip_while(|line| !works(line))
-                .any(|line| ends(line) && !is_handling(line))
-        };
+    for worker in editable
+        .facts
+        .iter()
+        .filter(|block| takes_released_rows(editable, block))
+    {
         // An update behind the work is its result.
-        let mut claims = lines
+        let early = worker
+            .steps
             .iter()
-            .take_while(|line| !sends(line) && !does(line, &["sleep"]))
-            .filter(|line| does(line, &["update"]) && is_followed(line) && !is_handling(line));
-        let database = body.database();
-        changes.extend(claims.find_map(|claim| with_sweeper(editable, (body.service, database?), &lines, claim)));
+            .take_while(|step| !step.sends() && !step.is_slow() || !step.is_usual);
+        let mut claims = early.filter(|step| is_claim(worker, step));
+        changes.extend(claims.find_map(|step| Claim::of(editable, worker, step)?.with_sweeper()));
     }
     editable.texts(changes)
 }
 
-fn with_sweeper(
-    editable: &Editable<'_>,
-    (service, database): (&Block<'_>, &str),
-    lines: &[&Block<'_>],
-    claim: &Block<'_>,
-) -> Option<Vec<Splice>> {
-    let words = action(claim);
-    let set = words.locate("set")?;
-    let table = name(words[..set.start].rsplit(|word| word.is("update")).next()?)?;
-    let changes = assignments(&words[set.end..]);
-    let earlier = lines.iter().filter(|line| line.line <= claim.line);
-    let asking = Vec::from_iter(earlier.filter_map(|line| line.words.behind("where")));
-    let (column, value, open) = changes.items().into_iter().find_map(|item| {
-        let (column, value) = (item[0].text, resolved(item.get(2..)?, lines));
-        let open = asking
-            .iter()
-            .find_map(|condition| open_value(condition, column, value))?;
-        Some((column, value, open))
-    })?;
-    let claimed = match open {
-        "null" => format!("{column} is not null"),
-        _ => format!("{column} = {}", editable.code(value)),
+/// True for a poller, and for a receiver to whose queue a poller sends.
+fn takes_released_rows(editable: &Editable<'_>, worker: &BlockFacts<'_>) -> bool {
+    let TriggerKind::Receive { queue, .. } = worker.kind else {
+        return worker.polls();
     };
-    // A second sweeper would get ahead of the author's, which may give a row up instead.
-    let sweeps = |own: &[Word<'_>]| {
-        own.has(&format!("update {table}"))
-            && own
-                .behind("where")
-                .is_some_and(|own| own.has(&claimed) && own.has("now"))
-    };
-    // For another block the claimed state may be final.
-    let ends_there = |trigger: &Block<'_>| {
-        let mut steps = trigger.descendants().into_iter().filter(|own| writes(own)).map(action);
-        let last = steps.rfind(|own| is_about(own, table)).unwrap_or_default();
-        last.behind("set").is_some_and(|own| assignments(own).has(&claimed))
-    };
-    let mut triggers = editable.declared("service").flat_map(|own| &own.children);
-    // The sweeper restores the first of several open states, so the work must not depend on the state.
-    let reads_state = |own: &&Block<'_>| own.line > claim.line && own.words.has(&format!(". {column}"));
-    let loses_state = asking.iter().any(|own| own.has(&format!("{column} in"))) && lines.iter().any(reads_state);
-    // Each new claim would repeat a count that is committed before the end of the work, such as a debit.
-    let counts_again = lines.iter().any(|line| {
-        let is_early = editable
-            .transaction_at(line, None)
-            .is_none_or(|begin| begin.line < claim.line);
-        is_early && !is_about(action(line), table) && editable.steps_at(line).any(|step| step.counts())
-    });
-    if loses_state || counts_again || triggers.any(ends_there) || editable.service_blocks().map(action).any(sweeps) {
-        return None;
-    }
-    let unfinished = unfinished(editable, lines, claim, (table, column), &asking)?;
-    let mut splices = Vec::new();
-    let stamped = changes
-        .items()
-        .into_iter()
-        .find(|item| item.len() == 5 && item[2..].begins("now ( )"));
-    let time = match stamped {
-        Some(item) => item[0].text.to_owned(),
-        None => {
-            let (time, added) = editable.with_column(table, "claimed_at", "timestamptz")?;
-            // Another service may claim the rows in the same way.
-            let updates = editable
-                .service_blocks()
-                .map(action)
-                .filter(|own| own.has(&format!("update {table}")));
-            let sets = updates.filter_map(|own| Some(assignments(own.behind("set")?)));
-            let others = sets.filter(|own| own.span() != changes.span() && own.has(&claimed));
-            let stamp = |own| editable.appended(own, &format!(", {time} = now()"));
-            splices.extend(others.chain([changes]).map(stamp).chain([added]));
-            time
-        }
-    };
-    let minutes = (MARGIN * longest_wait(editable) / MINUTE + 1).max(2);
-    let sweeper = format!(
-        "\nservice {} on {database}\n  every 1min\n    update {table} set {column} = {open} where {claimed}{unfinished} and {time} < now() - interval '{minutes} minutes'",
-        editable.unused("Sweeper")
-    );
-    let place = editable.lines(service);
-    splices.push(editable.new_lines(place.end, place.start, &sweeper));
-    if let Some((line, until)) = editable
-        .members("scenario", "until")
-        .next()
-        .zip(editable.scenario.program.until)
-    {
-        splices.push((
-            line.words[1..].span(),
-            format!("{}min", until / MINUTE + 2 * minutes + 2),
-        ));
-    }
-    Some(splices)
+    let pollers = editable.facts.iter().filter(|block| block.polls());
+    pollers
+        .flat_map(|poller| &poller.steps)
+        .any(|step| step.targets().contains(&Relation::Queue(*queue)))
 }
 
-/// The further condition of a sweeper, if a finished row keeps its claim: the poller's test of a column that the last update sets.
-fn unfinished(
-    editable: &Editable<'_>,
-    lines: &[&Block<'_>],
-    claim: &Block<'_>,
-    (table, column): (&str, &str),
-    asking: &[&[Word<'_>]],
-) -> Option<String> {
-    let is_end = |line: &&&Block<'_>| line.line > claim.line && writes(line) && is_about(action(line), table);
-    let ends = lines.iter().filter(is_end).map(|line| action(line).behind("set"));
-    let Some(ends) = ends.collect::<Option<Vec<_>>>() else {
-        return Some(String::new());
+/// True for an update that is followed by work, and then by another change of its table. Error handlers only record failures.
+fn is_claim(worker: &BlockFacts<'_>, step: &StepFacts<'_>) -> bool {
+    let [table] = step.tables_with(WriteKind::Update)[..] else {
+        return false;
     };
-    let items = ends.iter().flat_map(|own| assignments(own).items());
-    let set = Vec::from_iter(items.filter_map(|item| Some(item.first()?.text)));
-    if set.contains(&column) {
-        return Some(String::new());
+    let later = worker.behind(step).iter().filter(|other| other.is_usual);
+    let mut from_work = later.skip_while(|other| !other.is_work() || other.changed_tables().contains(&table));
+    step.is_usual && from_work.any(|other| other.changed_tables().contains(&table))
+}
+
+/// An update that takes a row out of the state which its pass looks for.
+struct Claim<'e> {
+    editable: &'e Editable<'e>,
+    service: &'e Block<'e>,
+    line: &'e Block<'e>,
+    table: &'e str,
+    /// The conditions of the pass, up to that of the claim.
+    conditions: Vec<&'e [Word<'e>]>,
+    /// The later updates and deletions of the table.
+    ends: Vec<&'e Block<'e>>,
+    state: ClaimedState<'e>,
+}
+
+struct ClaimedState<'e> {
+    column: &'e str,
+    /// Its value before the claim.
+    open: &'e str,
+    /// The condition that holds for a claimed row.
+    claimed: String,
+}
+
+impl<'e> Claim<'e> {
+    fn of(editable: &'e Editable<'e>, worker: &BlockFacts<'_>, step: &StepFacts<'_>) -> Option<Claim<'e>> {
+        let [service, trigger] = editable.path_to(worker.line())[..] else {
+            return None;
+        };
+        let lines = editable.lines_run_by(trigger);
+        let index = lines.iter().position(|line| line.line == step.line)?;
+        let (line, table) = (lines[index], table(action(lines[index]))?);
+
+        let conditions = Vec::from_iter(
+            lines[..=index]
+                .iter()
+                .filter_map(|earlier| earlier.words.behind("where")),
+        );
+        let mut ends = lines[index + 1..].to_vec();
+        ends.retain(|later| editable.steps_at(later).any(|end| end.changes_rows_of(table)));
+
+        let state = set_by(line).items().into_iter().find_map(|item| {
+            let (column, value) = (item[0].text, resolved(item.get(2..)?, &lines));
+            let open = conditions
+                .iter()
+                .find_map(|condition| open_value(condition, column, value))?;
+            let claimed = match open {
+                "null" => format!("{column} is not null"),
+                _ => format!("{column} = {}", editable.code(value)),
+            };
+            Some(ClaimedState { column, open, claimed })
+        })?;
+        Some(Claim {
+            editable,
+            service,
+            line,
+            table,
+            conditions,
+            ends,
+            state,
+        })
     }
-    let ends_part = |word: &Word<'_>| {
-        ["and", "where", "order", "limit", "for", "returning", "(", ")"]
-            .iter()
-            .any(|end| word.is(end))
-    };
-    let mut parts = asking.iter().flat_map(|own| own.split(ends_part));
-    let is_plain = |part: &[Word<'_>]| ["or", ":", ".", "in", "select"].iter().all(|word| !part.has(word));
-    let part = parts.find(|part| is_plain(part) && set.iter().any(|name| mentions(part, name)))?;
-    Some(format!(" and {}", editable.code(part)))
+
+    fn with_sweeper(&self) -> Option<Vec<Splice>> {
+        let Claim { editable, table, .. } = self;
+        let ClaimedState { column, open, claimed } = &self.state;
+        let unfinished = self.unfinished()?;
+        let (time, mut splices) = self.time_column()?;
+        let minutes = (MARGIN * longest_wait(editable) / MINUTE + 1).max(2);
+
+        let stale = format!("{claimed}{unfinished} and {time} < now() - interval '{minutes} minutes'");
+        let sweeper = format!(
+            "\nservice {} on {}\n  every 1min\n    update {table} set {column} = {open} where {stale}",
+            editable.unused("Sweeper"),
+            editable.database_at(self.line)?.name()
+        );
+        let place = editable.lines(self.service);
+        splices.push(editable.new_lines(place.end, place.start, &sweeper));
+        splices.extend(later_end(editable, 2 * minutes + 2));
+        Some(splices)
+    }
+
+    /// The column with the time of a claim, and the changes that add it if there is none.
+    fn time_column(&self) -> Option<(String, Vec<Splice>)> {
+        let items = set_by(self.line).items();
+        if let Some(stamp) = items.iter().find(|item| item.len() == 5 && item[2..].begins("now ( )")) {
+            return Some((stamp[0].text.to_owned(), Vec::new()));
+        }
+
+        let (time, added) = self.editable.with_column(self.table, "claimed_at", "timestamptz")?;
+        let mut splices = vec![added];
+        for line in self.editable.service_blocks() {
+            // Another service may claim the rows in the same way.
+            let is_alike = self.editable.changes_rows_of(line, self.table) && set_by(line).has(&self.state.claimed);
+            if is_alike || line.line == self.line.line {
+                splices.push(self.editable.appended(set_by(line), &format!(", {time} = now()")));
+            }
+        }
+        Some((time, splices))
+    }
+
+    /// The further condition of a sweeper, if a finished row keeps its claim: the poller's test of a column that the last update sets.
+    fn unfinished(&self) -> Option<String> {
+        let is_deleted = self.ends.iter().any(|end| set_by(end).is_empty());
+        let columns = Vec::from_iter(
+            self.ends
+                .iter()
+                .flat_map(|end| set_by(end).items())
+                .map(|item| item[0].text),
+        );
+        if is_deleted || columns.contains(&self.state.column) {
+            return Some(String::new());
+        }
+
+        let mut tests = self.conditions.iter().flat_map(|condition| condition.split(ends_test));
+        let test = tests.find(|test| stands_alone(test) && columns.iter().any(|column| mentions(test, column)))?;
+        Some(format!(" and {}", self.editable.code(test)))
+    }
+}
+
+/// The assignments of an update. Empty for other lines.
+fn set_by<'b>(line: &'b Block<'b>) -> &'b [Word<'b>] {
+    assignments(action(line).behind("set").unwrap_or_default())
+}
+
+fn ends_test(word: &Word<'_>) -> bool {
+    ["and", "where", "order", "limit", "for", "returning", "(", ")"]
+        .iter()
+        .any(|end| word.is(end))
+}
+
+/// True if a test needs no variable, other table or parentheses.
+fn stands_alone(test: &[Word<'_>]) -> bool {
+    ["or", ":", ".", "in", "select"].iter().all(|word| !test.has(word))
 }
 
 /// The value of a column that a poller looks for, if its claim sets another one.
@@ -186,26 +193,27 @@ fn open_value<'w>(condition: &[Word<'w>], column: &str, claimed: &[Word<'_>]) ->
     let compared = condition
         .behind(&format!("{column} ="))
         .or(condition.behind(&format!("{column} in (")));
-    let is_constant = |word: &&Word<'_>| {
-        matches!(word.kind, WordKind::Text | WordKind::Int(_)) || word.is("true") || word.is("false")
+    let open = match compared {
+        Some([value, ..]) if is_constant(value) => value.text,
+        _ if condition.has(&format!("not {column}")) => "false",
+        _ => return None,
     };
-    let open = compared
-        .and_then(<[Word<'_>]>::first)
-        .filter(is_constant)
-        .map(|word| word.text);
-    let open = open.or(condition.has(&format!("not {column}")).then_some("false"));
-    open.filter(|open| matches!(claimed, [value] if is_constant(&value) && !value.is(open)))
+    matches!(claimed, [value] if is_constant(value) && !value.is(open)).then_some(open)
 }
 
-/// The longest `sleep` or `takes`.
+fn is_constant(word: &Word<'_>) -> bool {
+    matches!(word.kind, WordKind::Text | WordKind::Int(_)) || word.is("true") || word.is("false")
+}
+
+/// The longest `sleep` or call.
 fn longest_wait(editable: &Editable<'_>) -> Millis {
-    let lines = editable.service_blocks().chain(editable.declared("outside"));
-    let waits =
-        lines.filter_map(
-            |line| match line.words.behind("sleep").or(line.words.behind("takes"))?.first()?.kind {
-                WordKind::Time(time) => Some(time),
-                _ => None,
-            },
-        );
-    waits.max().unwrap_or(0)
+    let steps = editable.facts.iter().flat_map(|block| &block.steps);
+    steps.map(StepFacts::duration).max().unwrap_or(0)
+}
+
+/// Moves the `until` of the text, so that the sweeper acts before it.
+fn later_end(editable: &Editable<'_>, minutes: Millis) -> Option<Splice> {
+    let line = editable.members("scenario", "until").next()?;
+    let until = editable.scenario.program.until?;
+    Some((line.words[1..].span(), format!("{}min", until / MINUTE + minutes)))
 }

@@ -1,13 +1,14 @@
 //! Edits that change a few words of a declaration or of a request.
 
-use super::super::reading::{
-    action, counted_columns, does, exits, id_generator, main_path, resolved, table, variable, writes,
-};
-use super::editable::{Editable, name_before_columns};
-use super::inbox::{identity, is_message_id};
 use super::messages::field;
-use super::promises::takes_no_key;
-use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
+use crate::analysis::edits::consumer::Consumer;
+use crate::analysis::edits::editable::{Editable, name_before_columns};
+use crate::analysis::edits::facts::StepFacts;
+use crate::analysis::edits::keys::{identifying_columns, with_key};
+use crate::analysis::edits::message_ids::{identity, is_message_id};
+use crate::analysis::edits::reading::{action, does, encloses, id_generator, resolved, variable};
+use crate::analysis::edits::switches::renewal;
+use crate::language::outline::{Block, Body, Splice, Word, Words};
 use crate::model::program::product::{self, Clause};
 use crate::model::program::{Exhausted, PromiseKind, QueueSchema, Relation};
 
@@ -54,12 +55,7 @@ pub fn add_ack(editable: &Editable<'_>) -> Vec<String> {
         .filter(|(block, queue)| queue.rules.partitions.is_none() && !block.words.has("at most once"));
     editable.texts(queues.filter_map(|(block, _)| {
         // Another block may acknowledge what this one keeps in memory.
-        let answers = |body: &Body<'_>| {
-            body.service
-                .descendants()
-                .iter()
-                .any(|line| does(line, &["ack", "nack"]))
-        };
+        let answers = |body: &Body<'_>| editable.block_runs(body.service, StepFacts::answers);
         let is_it = |body: &Body<'_>| body.message().is_some_and(|(own, _)| own == block.name()) && !answers(body);
         missing_acks(editable, is_it).filter(|splices| !splices.is_empty())
     }))
@@ -69,10 +65,10 @@ pub fn add_ack(editable: &Editable<'_>) -> Vec<String> {
 pub(super) fn missing_acks(editable: &Editable<'_>, is_it: impl Fn(&Body<'_>) -> bool) -> Option<Vec<Splice>> {
     let mut splices = Vec::new();
     for body in editable.bodies().iter().filter(|body| body.is_outermost()) {
-        let lines = body.trigger.descendants();
+        let lines = editable.lines_run_by(body.trigger);
         let message = body.message().filter(|_| is_it(body));
-        if let Some((_, message)) = message.filter(|_| !lines.iter().any(|line| does(line, &["ack"]))) {
-            if lines.iter().any(|line| exits(line)) {
+        if let Some((_, message)) = message.filter(|_| !editable.block_runs(body.trigger, StepFacts::acknowledges)) {
+            if lines.iter().any(|line| does(line, &["done"])) {
                 return None;
             }
             splices.push(editable.new_lines(body.lines().end, body.lines().start, &format!("ack {message}")));
@@ -116,21 +112,25 @@ fn without_rule(editable: &Editable<'_>, queue: &Block<'_>, rule: &str, values: 
 
 /// A processed row is deleted instead of marked. Only for a poller, and a table whose whole size is promised: elsewhere it would remove evidence.
 pub fn delete_processed(editable: &Editable<'_>) -> Vec<String> {
-    let is_limited = |table: &str| {
+    let is_limited = |table: Relation| {
         editable.scenario.promises.iter().any(|promise| {
-            matches!(&promise.kind, PromiseKind::AtMost(_, set) if set.filter.is_none() && editable.scenario.program.short_relation_name(set.relation) == table)
+            matches!(&promise.kind, PromiseKind::AtMost(_, set) if set.filter.is_none() && set.relation == table)
         })
     };
-    let deleted = |trigger| {
+    let pollers = editable.facts.iter().filter(|block| block.polls());
+    editable.each(pollers.filter_map(|poller| {
         // An update in an error handler, a count of attempts and a claim all belong to a row that is not processed yet.
-        let is_limited_write = |line: &&Block<'_>| writes(line) && table(action(line)).is_some_and(is_limited);
-        let mark = action(main_path(trigger).into_iter().rfind(is_limited_write)?);
-        let (name, head) = (table(mark)?, &mark[..mark.locate("where")?.start]);
-        let is_mark = mark.begins("update") && counted_columns(mark).contains(&None);
-        is_mark.then(|| (head.span(), format!("delete from {name}")))
-    };
-    let triggers = editable.declared("service").flat_map(|service| &service.children);
-    editable.each(triggers.filter(|own| own.is("every")).filter_map(deleted))
+        let mut writes = poller.steps.iter().filter(|step| step.is_usual && step.writes());
+        let mark = writes
+            .rfind(|step| step.targets().into_iter().any(is_limited))
+            .filter(|step| step.marks())?;
+        let words = action(editable.path_to(mark.line).pop()?);
+        let (table, head) = (
+            &words[1..words.locate("set")?.start],
+            &words[..words.locate("where")?.start],
+        );
+        Some((head.span(), format!("delete from {}", editable.code(table))))
+    }))
 }
 
 /// The outside party deduplicates calls by the fields that identify the effect in a promise.
@@ -146,7 +146,7 @@ fn key_per_message(editable: &Editable<'_>, index: u16, party: &Block<'_>) -> Op
     let is_call = |line: &&Block<'_>| action(line).begins(&start);
     let mut calls = editable.service_blocks().filter(is_call);
     let call = calls.next().filter(|_| calls.next().is_none())?;
-    let has_call = |own: &&Body<'_>| !own.takes_batch() && own.trigger.descendants().iter().any(is_call);
+    let has_call = |own: &&Body<'_>| !own.takes_batch() && encloses(own.trigger, call);
     let id = message_id(editable, bodies.iter().find(has_call)?)?;
     let (outside, count) = (Relation::Outside(index), |own| editable.end().facts(own).len());
     let is_cause = |own: Relation| matches!(own, Relation::Queue(_)) && count(own) == count(outside);
@@ -163,37 +163,6 @@ fn key_per_message(editable: &Editable<'_>, index: u16, party: &Block<'_>) -> Op
         .service_blocks()
         .any(|line| id_generator(&line.words).is_some());
     (!editable.text.contains(&matched) && !generates_ids).then(|| vec![declared, sent])
-}
-
-/// Adds a unique key to the outside party at this index. `None` if it already has one or accepts no idempotency key.
-pub fn with_key(editable: &Editable<'_>, index: u16, party: &Block<'_>) -> Option<Splice> {
-    let outside = editable.scenario.program.outsides.get(usize::from(index))?;
-    if takes_no_key(party.name()) || !outside.record.uniques.is_empty() {
-        return None;
-    }
-    let columns = party.words.inside().unwrap_or_default().items();
-    let keys = identifying_columns(editable, index, party);
-    let names: Vec<&str> = keys.iter().map(|column| column[0].text).collect();
-    match (&*keys, columns.last()) {
-        ([key], _) => Some(editable.appended(key, " unique")),
-        ([_, ..], Some(last)) => Some(editable.appended(last, &format!(", unique ({})", names.join(", ")))),
-        _ => None,
-    }
-}
-
-/// The columns of the outside party at this index by which a promise finds its calls.
-fn identifying_columns<'p>(editable: &Editable<'_>, index: u16, party: &'p Block<'p>) -> Vec<&'p [Word<'p>]> {
-    let is_about_it = |promise: &&Block<'_>| {
-        let mut compiled = editable.scenario.promises.iter();
-        compiled.any(|other| other.line == promise.line && other.relations().get(1) == Some(&Relation::Outside(index)))
-    };
-    let promises: Vec<&Block<'_>> = editable.declared("promise").filter(is_about_it).collect();
-    let columns = party.words.inside().unwrap_or_default().items();
-    let identifies = |column: &&[Word<'_>]| {
-        let field = format!("effect . {}", column[0].text);
-        promises.iter().any(|promise| promise.words.has(&field))
-    };
-    columns.into_iter().filter(identifies).collect()
 }
 
 /// Gives a retry the idempotency key of the first attempt. The key is the id of the message or row, is built from the fields in the
@@ -244,11 +213,17 @@ fn known_id_for_fresh(editable: &Editable<'_>, words: &[Word<'_>]) -> Option<Spl
     Some((call.span(), editable.code(&words[colon.unwrap_or(start)..field.end])))
 }
 
-/// `m.id` within `receive … as m`, if the message has an id.
+/// The id of the received message as this block knows it, if the message has one.
 fn message_id(editable: &Editable<'_>, body: &Body<'_>) -> Option<String> {
-    let (queue, message) = body.message()?;
-    let id = identity(editable, queue);
-    is_message_id(id).then(|| format!("{message}.{id}"))
+    let bodies = editable.bodies();
+    let receiver = editable.trigger_of(body.trigger)?;
+    let consumer = Consumer::of(editable, &bodies, body.service, receiver)?;
+    let place = consumer
+        .places
+        .iter()
+        .find(|place| place.body().trigger.line == body.trigger.line)?;
+    let is_known = receiver.is("receive") && place.has_id && is_message_id(identity(editable, consumer.source));
+    is_known.then(|| place.key.clone())
 }
 
 /// Replaces the generated id that a call sends as its unique key, directly or in a variable, by the call's values for these columns.
@@ -302,26 +277,4 @@ pub fn await_confirmation(editable: &Editable<'_>) -> Vec<String> {
 /// The consumer renews its lease while it works, three times in each lease.
 pub fn renew_lease(editable: &Editable<'_>) -> Vec<String> {
     editable.each(editable.bodies().iter().filter_map(|body| renewal(editable, body)))
-}
-
-/// Adds `keep` to the block of a `receive`, or removes its limit.
-pub fn renewal(editable: &Editable<'_>, body: &Body<'_>) -> Option<Splice> {
-    let (queue, message) = body.message().filter(|_| body.is_outermost())?;
-    let mut queues = editable.queues();
-    let lease = queues.find(|(block, _)| block.name() == queue)?.1.rules.lease?;
-    let mut others = body.of_kind(StatementKind::Other).map(|(_, other)| other.request());
-    if let Some(keep) = others.find(|request| request.begins(&format!("keep {message}"))) {
-        let limit = keep.locate("times")?;
-        let is_number = |word: &&Word<'_>| matches!(word.kind, WordKind::Int(_));
-        return keep
-            .get(limit.end)
-            .filter(is_number)
-            .map(|_| editable.removed(&keep[limit.start..=limit.end]));
-    }
-    let every = match lease / 3 {
-        time @ ..1_000 => format!("{}ms", time.max(1)),
-        time => format!("{}s", time / 1_000),
-    };
-    let at = body.lines().start;
-    Some(editable.new_lines(at, at, &format!("keep {message} every {every}")))
 }

@@ -1,11 +1,10 @@
 //! Edits that let a write change its row only if that is still in the state which the pass has read or set.
 
-use super::editable::{Editable, free};
 use super::loops::{indented, replaced};
-use crate::analysis::edits::facts::WriteKind;
+use crate::analysis::edits::editable::{Editable, free};
+use crate::analysis::edits::facts::StepFacts;
 use crate::analysis::edits::reading::{
-    action, assignments, does, exits, inlined, is_about, is_inline, lines_of, main_path, mentions, sends, table,
-    variable, whole_action, writes,
+    action, assignments, does, encloses, exits, is_about, is_inline, lines_of, mentions, table, variable, whole_action,
 };
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
 
@@ -22,12 +21,12 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
     let has_border = later
         .iter()
         .flat_map(lines_of)
-        .any(|line| does(line, &["commit", "rollback"]));
+        .any(|line| editable.steps_at(line).any(|step| step.is_usual && step.is_border()));
     if !is_plain || has_border || !claim.handlers.is_empty() {
         return None;
     }
     let (changes, filter) = (assignments(words.behind("set")?).items(), words.behind("where")?);
-    let lines = body.trigger.descendants();
+    let lines = editable.pass_of(body.trigger);
     let read = last_select(&lines, table(words)?, claim.block.line)?;
     let condition = action(read)
         .behind("where")
@@ -54,19 +53,7 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
     }
     let work = later
         .iter()
-        .rposition(|own| lines_of(own).any(|line| sends(line) || writes(line)))?;
-    // The pass that loses the claim must still release its lock and answer its message.
-    let releases = |line: &Block<'_>| {
-        editable
-            .steps_at(line)
-            .any(|step| step.uses_advisory_lock() || step.acknowledges())
-    };
-    let has_lock_row = editable
-        .facts_of(body.trigger)?
-        .holds_row_during_work(WriteKind::Insert, WriteKind::Delete);
-    if has_lock_row || later[..=work].iter().flat_map(lines_of).any(releases) {
-        return None;
-    }
+        .rposition(|own| lines_of(own).any(|line| editable.has_effect(line)))?;
     let count = free("claimed", |name| {
         body.service.descendants().iter().any(|line| line.words.has(name))
     });
@@ -87,8 +74,10 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
 
 /// The last select from a table before a line.
 fn last_select<'b>(lines: &[&'b Block<'b>], table: &str, before: u32) -> Option<&'b Block<'b>> {
-    let mut earlier = lines.iter().copied().filter(|line| line.line < before);
-    earlier.rfind(|line| does(line, &["select"]) && is_about(action(line), table))
+    let earlier = lines.iter().copied().take_while(|line| line.line != before);
+    earlier
+        .filter(|line| does(line, &["select"]) && is_about(action(line), table))
+        .last()
 }
 
 /// The condition on a column of a row, as SQL, under which an `if` leads to a claim: it encloses that claim, or ends the pass before it.
@@ -101,7 +90,7 @@ fn tested_state(
     if !branch.is("if") || branch.line >= claim.line {
         return None;
     }
-    let encloses = claim.line <= branch.last_line;
+    let is_around = claim.line <= branch.last_line;
     let leaves = branch
         .children
         .last()
@@ -109,9 +98,9 @@ fn tested_state(
     let test = &branch.words[1..branch.words.len() - whole_action(branch).len()];
     let field = test
         .locate(&format!("{row} . {column}"))
-        .filter(|_| encloses || leaves)?;
+        .filter(|_| is_around || leaves)?;
     let is_text = |word: &Word<'_>| word.kind == WordKind::Text;
-    match (&test[..field.start], &test[field.end..], encloses) {
+    match (&test[..field.start], &test[field.end..], is_around) {
         ([], rest @ [_, state], true) if is_text(state) => Some(format!("{column} {}", editable.code(rest))),
         ([], [sign, state], false) if sign.is("<>") && is_text(state) => Some(format!("{column} = {}", state.text)),
         ([], [sign, state], false) if sign.is("=") && is_text(state) => {
@@ -126,13 +115,17 @@ fn tested_state(
 
 /// Repeats the condition of a select in the only statement that follows from its rows, an update or a deletion.
 pub fn recheck(editable: &Editable<'_>) -> Vec<String> {
-    let bodies = editable.bodies();
-    let outermost = bodies.iter().filter(|body| body.is_outermost());
-    editable.each(outermost.filter_map(|body| rechecked(editable, &body.trigger.descendants())))
+    editable.each(
+        editable
+            .triggers()
+            .filter_map(|trigger| rechecked(editable, &editable.lines_run_by(trigger))),
+    )
 }
 
 fn rechecked(editable: &Editable<'_>, lines: &[&Block<'_>]) -> Option<Splice> {
-    let mut work = lines.iter().filter(|line| writes(line) || sends(line));
+    let mut work = lines
+        .iter()
+        .filter(|line| editable.steps_at(line).any(StepFacts::has_effect));
     let change = work
         .next()
         .filter(|own| does(own, &["update", "delete"]) && work.next().is_none())?;
@@ -170,7 +163,7 @@ pub fn keep_state(editable: &Editable<'_>) -> Vec<String> {
 
 fn with_state_kept(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
     let trigger = body.trigger;
-    let (lines, path) = (trigger.descendants(), main_path(trigger));
+    let (lines, path) = (trigger.descendants(), editable.main_path(trigger));
     let claim = path.iter().find(|line| state_set(line).is_some())?;
     let (place, claimed) = state_set(claim)?;
     let sets_state = |line: &Block<'_>| state_set(line).is_some_and(|(own, _)| own == place);
@@ -188,27 +181,17 @@ fn with_state_kept(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splic
         .iter()
         .filter(|own| (claim.line + 1..end.line).contains(&own.line))
         .any(|own| {
-            let sets_column = action(own)
-                .behind("set")
-                .is_some_and(|set| mentions(assignments(set), place.1));
-            let calls_service = does(own, &["call"]) && action(own).get(2).is_some_and(|word| word.is("."));
-            sets_column && !is_end(own) || calls_service || inlined(body.service, own).is_some()
+            let sets_column = editable
+                .lines_run_by(own)
+                .into_iter()
+                .filter_map(|line| action(line).behind("set"))
+                .any(|set| mentions(assignments(set), place.1));
+            sets_column && !is_end(own) && own.children.is_empty() || editable.runs(own, StepFacts::calls_service)
         });
-    // Later work would announce a result that was not stored.
-    let goes_on = lines
-        .iter()
-        .any(|own| own.line > end.line && !is_end(own) && (writes(own) || sends(own)));
-    // If a rival makes the row open again, finished work that is not marked would be repeated.
-    let is_open = |state| {
-        lines
-            .iter()
-            .any(|own| action(own).behind("where").is_some_and(|own| own.has(state)))
-    };
-    let rivals = editable
+    let has_rival = editable
         .service_blocks()
-        .filter(|own| !(trigger.line..=trigger.last_line).contains(&own.line));
-    let states = Vec::from_iter(rivals.filter_map(state_set).filter(|(own, _)| *own == place));
-    if is_optional || may_advance || goes_on || states.is_empty() || states.iter().any(|(_, state)| is_open(state)) {
+        .any(|line| !encloses(trigger, line) && sets_state(line));
+    if is_optional || may_advance || !has_rival {
         return None;
     }
     let guard = |line: &&Block<'_>| {

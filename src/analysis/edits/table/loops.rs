@@ -1,22 +1,36 @@
 //! Edits within the loop over the messages of a batch or the rows of a poll, so that each item has a result of its own.
 
-use super::editable::{Editable, free};
-use super::inbox::{identity, inbox_insert, inbox_table};
-use crate::analysis::edits::reading::{
-    action, database_of_work, does, is_about, lines_of, located, sends, table, writes,
-};
+use crate::analysis::edits::borders::flattened;
+use crate::analysis::edits::consumer::Consumer;
+use crate::analysis::edits::editable::{Editable, free};
+use crate::analysis::edits::facts::{BlockFacts, StepFacts};
+use crate::analysis::edits::inbox_lines::{inbox_insert, inbox_table};
+use crate::analysis::edits::message_ids::identity;
+use crate::analysis::edits::reading::{action, does, encloses, is_about, lines_of, located, statements, table};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
 
 /// Failures after which a row is parked. The message `edit-clause` and docs/change-a-design.md repeat the number.
 const FAILURES_MAX: u32 = 5;
 
-/// The queue, the batch and the message of `for message in batch`.
-fn batch_loop<'b>(body: &Body<'b>) -> Option<(&'b str, &'b str, &'b str)> {
-    let (queue, batch) = body.message().filter(|_| body.takes_batch())?;
-    body.owner
-        .words
-        .begins(&format!("for {} in {batch}", body.owner.name()))
-        .then(|| (queue, batch, body.owner.name()))
+/// The queue, the batch and the message of `for message in batch`, in a receiver or in a method that gets its batch.
+fn batch_loop<'b>(
+    editable: &'b Editable<'b>,
+    bodies: &'b [Body<'b>],
+    body: &Body<'b>,
+) -> Option<(&'b str, &'b str, &'b str)> {
+    if !body.owner.is("for") {
+        return None;
+    }
+    let consumer = Consumer::of(editable, bodies, body.service, editable.trigger_of(body.owner)?)?;
+    let batch = consumer
+        .places
+        .iter()
+        .find(|place| place.body().trigger.line == body.trigger.line)?
+        .message?;
+    let message = body.owner.name();
+    let is_over_batch =
+        consumer.places[0].body().takes_batch() && body.owner.words.begins(&format!("for {message} in {batch}"));
+    is_over_batch.then_some((consumer.source, batch, message))
 }
 
 /// The lines of these statements, one level deeper than the first one is now, without its own indentation.
@@ -44,12 +58,20 @@ fn work<'b, 'd>(body: &'b Body<'d>) -> &'b [Statement<'d>] {
 
 /// Each message of a batch is stored in an inbox, and its work is done only if it is new.
 pub fn inbox_for_each(editable: &Editable<'_>) -> Vec<String> {
-    editable.texts(editable.bodies().iter().filter_map(|body| with_inbox(editable, body)))
+    let bodies = editable.bodies();
+    editable.texts(bodies.iter().filter_map(|body| {
+        let (queue, _, message) = batch_loop(editable, &bodies, body)?;
+        with_inbox(
+            editable,
+            &flattened(editable, body, false),
+            &format!("{message}.{}", identity(editable, queue)),
+        )
+    }))
 }
 
-fn with_inbox(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
-    let ((queue, _, message), lines) = (batch_loop(body)?, body.trigger.descendants());
-    let database = database_of_work(editable, body).filter(|_| body.database().is_some())?;
+fn with_inbox(editable: &Editable<'_>, body: &Body<'_>, key: &str) -> Option<Vec<Splice>> {
+    let lines = editable.pass_of(body.trigger);
+    let database = editable.database_of_work(body).filter(|_| body.database().is_some())?;
     let (inbox, declaration) = inbox_table(editable, body, database)?;
     if lines.iter().any(|line| is_about(action(line), &inbox)) {
         return None;
@@ -59,14 +81,13 @@ fn with_inbox(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
     let work = begin
         .zip(commit)
         .map_or(Some(work(body)), |(begin, commit)| body.statements.get(begin..commit))?;
-    let key = format!("{message}.{}", identity(editable, queue));
-    let insert = inbox_insert(&inbox, body.service.name(), &key);
+    let insert = inbox_insert(&inbox, body.service.name(), key);
     let is_new = free("is_new", |name| lines.iter().any(|line| line.words.has(name)));
     let guarded = format!(
         "{is_new} = {insert} on conflict do nothing returning message_id\nif {is_new}\n{}",
         indented(editable, work)?
     );
-    let guarded = match lines.iter().any(|line| line.is("begin") && !line.words.has("on")) {
+    let guarded = match editable.transaction_at(work.first()?.block, None).is_some() {
         true => guarded,
         false => format!("begin\n{guarded}\ncommit"),
     };
@@ -81,25 +102,18 @@ fn with_inbox(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
 /// Each message of a batch is acknowledged after its own work; in a second text, one that fails is also given back alone.
 pub fn acknowledge_each(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
-    for body in editable.bodies() {
-        let Some((_, batch, message)) = batch_loop(&body) else {
+    let bodies = editable.bodies();
+    for body in &bodies {
+        let Some((_, batch, message)) = batch_loop(editable, &bodies, body) else {
             continue;
         };
         let lines = body.trigger.descendants();
         let ack = lines
             .iter()
             .find(|line| line.words.request().begins(&format!("ack {batch}")));
-        // Before the commit of the whole batch, an acknowledgement would be too early.
-        let commits_later = lines
-            .iter()
-            .any(|line| line.line > body.owner.last_line && does(line, &["commit"]));
-        // A loop that notes failures goes on after them, and the failed message would be acknowledged, too.
-        let notes_failures = lines.iter().any(|line| match line.line > body.owner.last_line {
-            true => does(line, &["fail", "nack"]) && !line.is("on"),
-            false => line.line > body.owner.line && line.is("on") && !line.words.begins("on duplicate"),
-        });
+        // A round that ends with `continue` would not reach the new line.
         let skips_rounds = lines.iter().any(|line| does(line, &["continue"]));
-        let Some(ack) = ack.filter(|_| !commits_later && !notes_failures && !skips_rounds) else {
+        let Some(ack) = ack.filter(|_| !skips_rounds) else {
             continue;
         };
         let removed = (editable.lines(ack), String::new());
@@ -121,14 +135,8 @@ fn going_on(editable: &Editable<'_>, statements: &[Statement<'_>], last: &str, i
     } else {
         format!("\n  {last}")
     };
-    let fails = |own: &Statement<'_>| {
-        own.block.is("if") && own.handlers.is_empty() && lines_of(own).last().is_some_and(|line| does(line, &["fail"]))
-    };
-    let Some(at) = statements.iter().position(fails) else {
-        // A new handler would take the error away from the author's own.
-        let line = statements.first()?.block.line;
-        let is_around = |block: &Block<'_>| block.is("try") && (block.line..=block.last_line).contains(&line);
-        if editable.service_blocks().any(is_around) {
+    let Some(at) = statements.iter().position(ends_with_fail) else {
+        if has_error_handling(editable, statements.first()?.block) {
             return None;
         }
         let lines = format!(
@@ -142,36 +150,58 @@ fn going_on(editable: &Editable<'_>, statements: &[Statement<'_>], last: &str, i
     Some(vec![(action(fail).span(), instead.to_owned()), otherwise])
 }
 
+fn ends_with_fail(branch: &Statement<'_>) -> bool {
+    branch.block.is("if")
+        && branch.handlers.is_empty()
+        && lines_of(branch).last().is_some_and(|line| does(line, &["fail"]))
+}
+
+/// True if a `try` around a line reacts to errors with more than a log row. A new handler would take the error away from it.
+fn has_error_handling(editable: &Editable<'_>, line: &Block<'_>) -> bool {
+    let bodies = editable.bodies();
+    let tries = statements(&bodies).filter(|statement| statement.block.is("try") && encloses(statement.block, line));
+    tries
+        .flat_map(|statement| statement.handlers)
+        .any(|handler| editable.block_runs(handler, StepFacts::is_work))
+}
+
 /// A poller counts the failures of each row, goes on with the next one, and no longer takes a row that has failed too often.
 pub fn park_row(editable: &Editable<'_>) -> Vec<String> {
     let bodies = editable.bodies();
-    let polls = bodies.iter().filter(|body| body.trigger.is("every"));
+    let polls = bodies
+        .iter()
+        .filter(|body| editable.is_run_by(body.trigger, BlockFacts::polls));
     editable.texts(polls.filter_map(|body| with_parking(editable, body)))
 }
 
 fn with_parking(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
-    let is_mark =
-        |statement: &Statement<'_>| statement.kind == StatementKind::Write && !statement.main_part().begins("insert");
-    let mark = body.statements.iter().rposition(is_mark)?;
-    let (name, row) = (
-        table(body.statements[mark].main_part())?,
-        body.statements[mark].main_part().behind("where")?,
-    );
-    let (line, select) = body.trigger.descendants().into_iter().find_map(|line| {
+    let mark = body.statements.iter().rposition(|statement| {
+        statement.kind == StatementKind::Write && editable.block_runs(statement.block, StepFacts::changes_rows)
+    })?;
+    let words = action(editable.unwrapped(body.statements[mark].block));
+    let (name, row) = (table(words)?, words.behind("where")?);
+    let pass = editable.pass_of(body.trigger);
+    let (later, select) = pass.iter().enumerate().find_map(|(index, line)| {
         let words = &line.words[line.words.locate("select")?.start..];
-        is_about(words, name).then_some((line.line, words))
+        is_about(words, name).then_some((&pass[index + 1..], words))
     })?;
     // A cursor is one row for all items: the next item would move it past the one that failed.
     if !row.has(":") || editable.code(select).contains(&editable.code(row)) {
         return None;
     }
     let is_work = |own: &Statement<'_>| {
-        lines_of(own).any(|own| own.line > line && (sends(own) || writes(own) || does(own, &["fail"])))
+        !own.block.is("keep")
+            && lines_of(own).any(|own| {
+                later.iter().any(|line| line.line == own.line)
+                    && (editable.has_effect(own) || editable.lines_run_by(own).iter().any(|line| does(line, &["fail"])))
+            })
     };
     let work = &body.statements[body.statements[..mark].iter().position(is_work)?..=mark];
     let (column, added) = editable.with_column(name, "failures", "int not null default 0")?;
     let count = format!("update {name} set {column} = {column} + 1 where {}", editable.code(row));
-    let mut splices = going_on(editable, work, "", &count).or_else(|| beside_handler(editable, body, &count))?;
+    let mut splices = beside_handler(editable, body, &count)
+        .filter(|_| !work.iter().any(ends_with_fail))
+        .or_else(|| going_on(editable, work, "", &count))?;
     splices.extend([added, with_condition(select, &format!("{column} < {FAILURES_MAX}"))?]);
     Some(splices)
 }

@@ -1,7 +1,7 @@
 //! Edits of the `key` and the `id` of messages.
 
-use super::editable::{Editable, name_before_columns};
-use crate::analysis::edits::reading::{action, does, resolved};
+use crate::analysis::edits::editable::{Editable, name_before_columns};
+use crate::analysis::edits::reading::{action, does, name, resolved};
 use crate::base::value::Value;
 use crate::language::outline::{Body, Splice, Word, Words};
 use crate::model::program::{CAUSE, OWN, Promise, PromiseKind, Relation};
@@ -121,12 +121,12 @@ pub fn own_id(editable: &Editable<'_>) -> Vec<String> {
 
 /// A receiver sends its message to its own queue again, which would drop that retry by its id.
 fn id_of_retry(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
-    let (queue, message) = body.message()?;
+    let queue = name(editable.trigger_of(body.trigger)?.words.behind("receive")?)?;
     editable
         .queues()
         .find(|(block, own)| block.name() == queue && own.rules.dedupe.is_some())?;
     let mut requests = body.statements.iter().map(|own| own.request());
     let retry = requests.find(|own| own.begins("publish") && name_before_columns(own) == Some(queue))?;
-    let id = field(retry.inside()?, "id").filter(|id| editable.code(id) == format!("{message}.id"))?;
+    let id = field(retry.inside()?, "id").filter(|id| id.len() == 3 && id.has(". id"))?;
     Some(vec![(id.span(), "fresh('retry')".to_owned())])
 }

@@ -1,10 +1,11 @@
 //! Changes of a promise. They are never part of a repair, and their offer says what it no longer promises.
 
-use super::editable::Editable;
-use super::inbox::{INBOX_COLUMNS, identity, inbox_insert};
-use crate::analysis::edits::reading::continuation;
+use crate::analysis::edits::editable::Editable;
+use crate::analysis::edits::inbox_lines::{INBOX_COLUMNS, inbox_insert};
+use crate::analysis::edits::message_ids::identity;
+use crate::analysis::edits::waiting::{of_own_row, with_waiting};
 use crate::base::value::Name;
-use crate::language::outline::{Block, Splice, Word, Words};
+use crate::language::outline::{Block, Splice, Words};
 use crate::model::program::{EffectCount, FindingKind, Promise, PromiseKind, Relation, Scenario, TriggerKind};
 
 /// The two weaker promises for cases where exactly-once cannot be reached.
@@ -30,18 +31,6 @@ impl Weaker {
             Weaker::AtMostOne => "perhaps-never",
         }
     }
-}
-
-/// True if the name is that of a party which cannot drop repeats, such as a mail server.
-pub fn takes_no_key(party: &str) -> bool {
-    let party = party.to_lowercase();
-    let lines = include_str!("without_key.txt")
-        .lines()
-        .filter(|line| !line.starts_with('#'));
-    lines.flat_map(str::split_whitespace).any(|word| match word.len() {
-        ..4 => party.split('_').any(|part| part == word),
-        _ => party.contains(word),
-    })
 }
 
 /// The effect of a promise of exactly one.
@@ -158,29 +147,4 @@ fn with_receiver(editable: &Editable<'_>, promise: &Block<'_>) -> Option<Vec<Spl
     ];
     splices.extend(without_sentences(editable, promise));
     Some(splices)
-}
-
-/// Adds a `waiting in` line to a promise, behind the lines that continue its head.
-pub fn with_waiting(editable: &Editable<'_>, promise: &Block<'_>, waiting: &str) -> Option<Splice> {
-    let mut at = editable.line_start(promise.words.last()?.line + 1);
-    if let Some(last) = continuation(promise).last() {
-        at = editable.lines(last).end;
-    }
-    Some(match promise.children.first() {
-        Some(child) => editable.new_lines(at, editable.lines(child).start, waiting),
-        None => editable.new_lines(at, editable.lines(promise).start, &format!("  {waiting}")),
-    })
-}
-
-/// Converts a `matching` clause to a `where` condition by removing the `effect.` prefixes.
-pub fn of_own_row(editable: &Editable<'_>, matching: &[Word<'_>]) -> String {
-    let mut parts = Vec::new();
-    let mut rest = matching;
-    while let Some(found) = rest.locate("effect .") {
-        parts.push(&rest[..found.start]);
-        rest = &rest[found.end..];
-    }
-    parts.push(rest);
-    let parts: Vec<String> = parts.iter().map(|part| editable.code(part)).collect();
-    parts.join(" ").trim().to_owned()
 }

@@ -1,7 +1,8 @@
 //! Edits that set a switch, so that the switch shows them and can take them back.
 
-use super::editable::Editable;
-use super::{loops, sequence, transactions};
+use super::{Propose, loops, sequence, transactions};
+use crate::analysis::edits::borders::{with_rollbacks, with_transactions_in_caller};
+use crate::analysis::edits::editable::Editable;
 use crate::analysis::edits::switches::{
     AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to, with_joined_inbox, with_lasting_lock,
 };
@@ -15,13 +16,17 @@ pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
 pub fn inbox(editable: &Editable<'_>) -> Vec<String> {
     [
         set_to(editable, SwitchKind::Inbox, SAME),
-        loops::inbox_for_each(editable),
+        through_methods(editable, loops::inbox_for_each),
     ]
     .concat()
 }
 
 pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
-    [transactions::one_transaction(editable), with_joined_inbox(editable)].concat()
+    [
+        through_methods(editable, transactions::one_transaction),
+        with_joined_inbox(editable),
+    ]
+    .concat()
 }
 
 pub fn acknowledge_last(editable: &Editable<'_>) -> Vec<String> {
@@ -53,7 +58,23 @@ pub fn lock_rows(editable: &Editable<'_>) -> Vec<String> {
     waiting.retain(|text| skips(text) >= skips(editable.text));
     let texts = waiting
         .into_iter()
-        .chain(transactions::lock_any_read(editable))
+        .chain(through_methods(editable, transactions::lock_any_read))
         .chain(with_lasting_lock(editable));
     texts.map(|text| transactions::with_locks_released(&text)).collect()
+}
+
+/// The texts of an edit that sets borders, also those for which the transaction of a method must first move to its caller.
+fn through_methods(editable: &Editable<'_>, propose: Propose) -> Vec<String> {
+    let mut texts = propose(editable);
+    for (index, caller) in editable.service_members().enumerate() {
+        if let Some((text, scenario)) = with_transactions_in_caller(editable, caller) {
+            let hoisted = Editable::new(&text, &scenario);
+            let Some(block) = hoisted.service_members().nth(index) else {
+                continue;
+            };
+            let lines = &text[hoisted.lines(block)];
+            texts.extend(propose(&hoisted).into_iter().filter(|edited| !edited.contains(lines)));
+        }
+    }
+    texts.into_iter().map(|text| with_rollbacks(editable, text)).collect()
 }

@@ -1,7 +1,7 @@
 //! Inboxes that take new work for a duplicate.
 
 use crate::analysis::edits::facts::{BlockFacts, StepFacts, WriteKind, operands, terms};
-use crate::analysis::edits::table::inbox::is_message_id;
+use crate::analysis::edits::message_ids::is_message_id;
 use crate::base::value::Name;
 use crate::model::expression::{ErrorClass, Expr, Operator};
 use crate::model::program::{CAUSE, Instruction, PromiseKind, Relation, Request, TriggerKind};
@@ -105,7 +105,9 @@ pub(super) fn is_committed_before_work<'p>(step: &StepFacts<'p>, block: &BlockFa
         .iter()
         .filter(|other| other.is_usual && other.commits());
     commits.any(|commit| {
-        let later = block.reached_from(commit.pc).split_off(&commit.pc);
+        let later = block
+            .reached_from(block.past_known_result(commit.pc + 1))
+            .split_off(&commit.pc);
         let fails = later
             .iter()
             .any(|pc| matches!(block.instruction(*pc), Instruction::Fail { .. }));

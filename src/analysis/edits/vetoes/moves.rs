@@ -2,17 +2,17 @@
 
 use crate::analysis::edits::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::language::outline::{Block, Outline};
-use crate::model::expression::ErrorClass;
-use crate::model::program::control_flow::Ways;
 use crate::model::program::{Instruction, Pc};
 use std::collections::BTreeMap;
 
 /// A block before and after an edit.
 pub(super) struct EditedBlock<'a> {
-    before: &'a BlockFacts<'a>,
-    after: &'a BlockFacts<'a>,
+    pub before: &'a BlockFacts<'a>,
+    pub after: &'a BlockFacts<'a>,
     /// The steps and branches that both have: their places before and after.
     kept: BTreeMap<Pc, Pc>,
+    /// All blocks before the edit.
+    pub all: &'a [BlockFacts<'a>],
 }
 
 /// The statement that begins in each line. It serves only to recognise that statement in the other text.
@@ -38,18 +38,52 @@ impl<'a> EditedBlock<'a> {
                     kept.extend(old.into_iter().zip(new.iter().copied()));
                 }
             }
-            blocks.push(EditedBlock { before, after, kept });
+            blocks.push(EditedBlock {
+                before,
+                after,
+                kept,
+                all: original.1,
+            });
         }
         blocks
     }
 
+    /// True if it has other jumps, or if a step is new or has moved.
+    pub fn is_changed(&self) -> bool {
+        jumps(self.before) != jumps(self.after)
+            || self.kept_steps().count() < self.after.steps.len()
+            || !self.swapped_steps().is_empty()
+    }
+
+    /// The pairs of steps that have changed their order, as they stood before.
+    pub fn swapped_steps(&self) -> Vec<(&StepFacts<'a>, &StepFacts<'a>)> {
+        let steps = Vec::from_iter(self.kept_steps());
+        let mut pairs = Vec::new();
+        for (index, (first, moved_first)) in steps.iter().enumerate() {
+            let overtaking = steps[index + 1..].iter().filter(|(_, moved)| moved.pc < moved_first.pc);
+            pairs.extend(overtaking.map(|(second, _)| (*first, *second)));
+        }
+        pairs
+    }
+
     /// Each step that both have, before and after the edit.
-    fn kept_steps(&self) -> impl Iterator<Item = (&StepFacts<'a>, &StepFacts<'a>)> {
+    pub fn kept_steps(&self) -> impl Iterator<Item = (&StepFacts<'a>, &StepFacts<'a>)> {
         self.before.steps.iter().filter_map(|old| {
             let pc = self.kept.get(&old.pc)?;
             Some((old, self.after.steps.iter().find(|new| new.pc == *pc)?))
         })
     }
+}
+
+/// For each instruction the distance of its jump, or 0.
+fn jumps(block: &BlockFacts<'_>) -> Vec<Pc> {
+    block
+        .code()
+        .map(|(pc, instruction)| match instruction {
+            Instruction::Jump(to) => to.abs_diff(pc),
+            _ => 0,
+        })
+        .collect()
 }
 
 fn statements(text: &str) -> Statements {
@@ -73,39 +107,11 @@ fn places<'s>(block: &BlockFacts<'_>, statements: &'s Statements) -> BTreeMap<&'
     found
 }
 
-/// The later instructions that run on only one side of an `if` or an `on duplicate`. `None` if this instruction is no such branch.
-fn decided_by(block: &BlockFacts<'_>, branch: Pc) -> Option<Vec<Pc>> {
-    let other_side = match block.instruction(branch) {
-        Instruction::Unless { otherwise, .. } => *otherwise,
-        Instruction::Step { .. } => {
-            block
-                .service
-                .handlers_of(branch)
-                .find(|handler| handler.classes == [ErrorClass::Duplicate])?
-                .pc
-        }
-        _ => return None,
-    };
-    let [one, other] = [branch + 1, other_side].map(|start| {
-        block
-            .service
-            .reached_from(start, Ways::WithoutErrors, &|pc| pc == branch)
-    });
-    Some(
-        one.symmetric_difference(&other)
-            .copied()
-            .filter(|pc| *pc > branch)
-            .collect(),
-    )
-}
-
 /// A write or request has moved across a branch that decides whether it runs.
 pub(super) fn crosses_branch(edit: &EditedBlock<'_>) -> bool {
     edit.kept.iter().any(|(old_branch, new_branch)| {
-        let (Some(before), Some(after)) = (
-            decided_by(edit.before, *old_branch),
-            decided_by(edit.after, *new_branch),
-        ) else {
+        let (Some(before), Some(after)) = (edit.before.decided_by(*old_branch), edit.after.decided_by(*new_branch))
+        else {
             return false;
         };
         let mut crossing = edit
@@ -116,11 +122,9 @@ pub(super) fn crosses_branch(edit: &EditedBlock<'_>) -> bool {
 }
 
 pub(super) fn swaps_dependent_steps(edit: &EditedBlock<'_>) -> bool {
-    let steps = Vec::from_iter(edit.kept_steps());
-    steps.iter().enumerate().any(|(index, (first, moved_first))| {
-        let mut later = steps[index + 1..].iter();
-        later.any(|(second, moved_second)| moved_second.pc < moved_first.pc && must_stay_in_order(first, second))
-    })
+    edit.swapped_steps()
+        .into_iter()
+        .any(|(first, second)| must_stay_in_order(first, second))
 }
 
 fn must_stay_in_order(first: &StepFacts<'_>, second: &StepFacts<'_>) -> bool {
@@ -152,4 +156,28 @@ pub(super) fn leaves_transaction(edit: &EditedBlock<'_>) -> bool {
         .kept_steps()
         .filter(|(old, _)| old.has_effect() || old.acknowledges());
     changes.any(|(old, new)| old.transaction().is_some() && new.transaction().is_none())
+}
+
+/// A request has moved before the lock that keeps its rivals out, or before a claim: a write whose table is changed again behind it.
+pub(super) fn sends_without_claim(edit: &EditedBlock<'_>) -> bool {
+    edit.swapped_steps().into_iter().any(|(first, request)| {
+        let mut later = edit.before.behind(request).iter().filter(|step| step.is_usual);
+        let is_claim = first.writes() && later.any(|step| step.targets() == first.targets());
+        request.sends() && (is_claim || first.only_locks())
+    })
+}
+
+/// A request has moved behind the commit of its result. A poller would never try it again, and a call could still fail.
+pub(super) fn sends_after_its_record(edit: &EditedBlock<'_>) -> bool {
+    let block = edit.before;
+    edit.swapped_steps().into_iter().any(|(request, passed)| {
+        let is_marked = block.polls() && block.steps.iter().any(|step| step.is_usual && step.marks());
+        let shares_handler = block.service.handlers_of(request.pc).any(|handler| {
+            (handler.from..handler.to).contains(&passed.pc)
+                && block
+                    .steps_in(&block.error_handling(handler.pc))
+                    .any(StepFacts::has_effect)
+        });
+        is_marked || request.calls() && (block.behind(request).iter().any(StepFacts::begins) || shares_handler)
+    })
 }

@@ -4,7 +4,7 @@ use crate::analysis::edits::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::base::value::Value;
 use crate::model::expression::Expr;
 use crate::model::program::conditions::condition_columns;
-use crate::model::program::{Instruction, TriggerKind};
+use crate::model::program::{Instruction, Pc, TriggerKind};
 
 /// Where nothing runs the block again, a rollback leaves the message without its cause. Elsewhere a receiver that uses a changed table
 /// can arrive before the commit.
@@ -87,9 +87,21 @@ pub(super) fn is_handled_call<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, 
     }
     block.service.handlers_of(step.pc).any(|handler| {
         let handling = block.error_handling(handler.pc);
-        let answers = handling.iter().any(|pc| matches!(block.instruction(*pc), Instruction::Return { value, .. } if *value != Expr::Literal(Value::Null)));
+        let answers = handling.iter().any(|pc| returns_value(block, *pc));
         answers || block.steps_in(&handling).any(StepFacts::has_effect)
     })
+}
+
+/// The `return` of a method assigns its result, and jumps to its end.
+fn returns_value(block: &BlockFacts<'_>, pc: Pc) -> bool {
+    let value = match block.instruction(pc) {
+        Instruction::Return { value, .. } => value,
+        Instruction::Set { value, .. } if matches!(block.instruction(pc + 1), Instruction::Jump(to) if *to > pc) => {
+            value
+        }
+        _ => return false,
+    };
+    *value != Expr::Literal(Value::Null)
 }
 
 /// A row is inserted before the call and deleted after it. A relay would call without that lock.

@@ -1,7 +1,8 @@
 //! Transactions that undo or hide more than they should.
 
 use super::inboxes::is_inbox;
-use crate::analysis::edits::facts::{BlockFacts, StepFacts};
+use super::moves::EditedBlock;
+use crate::analysis::edits::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::Instruction;
 use crate::model::sql::Statement;
 
@@ -65,4 +66,36 @@ pub(super) fn adds_up_uncommitted_rows<'p>(
     step.selects().iter().any(|select| select.items.aggregates)
         && reads_uncommitted_rows(step, block, all)
         && !block.steps.iter().any(StepFacts::has_lock_clause)
+}
+
+/// A poller commits its claim first so that others see it, and so that a failure does not undo it.
+pub(super) fn hides_claim(edit: &EditedBlock<'_>) -> bool {
+    let has_claim = [WriteKind::Update, WriteKind::Delete]
+        .into_iter()
+        .any(|end| edit.before.holds_row_during_work(WriteKind::Update, end));
+    edit.before.polls() && has_claim && edit.is_changed()
+}
+
+/// A rollback would now erase the record of a call: one that was committed behind it, or before it where nothing runs the block again.
+pub(super) fn undoes_record_of_call(edit: &EditedBlock<'_>) -> bool {
+    if commits_behind_call(edit.after) < commits_behind_call(edit.before) {
+        return true;
+    }
+    let block = edit.after;
+    if block.fetches_rows() || block.receives() || edit.before.steps.iter().any(StepFacts::begins) {
+        return false;
+    }
+    block
+        .steps
+        .iter()
+        .any(|step| step.calls() && !block.uncommitted_at(step).is_empty())
+}
+
+fn commits_behind_call(block: &BlockFacts<'_>) -> usize {
+    block
+        .steps
+        .iter()
+        .skip_while(|step| !step.calls())
+        .filter(|step| step.commits())
+        .count()
 }

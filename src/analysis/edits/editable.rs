@@ -1,13 +1,14 @@
 //! A valid text as the edits see it: its outline and its compiled scenario.
 
-use crate::analysis::edits::facts::{BlockFacts, StepFacts};
+use super::facts::{BlockFacts, StepFacts};
+use super::reading::{encloses, inlined};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::value::Value;
 use crate::engine::simulation::{World, end_of};
 use crate::language::outline::{Block, Body, Outline, Splice, Word, Words};
-use crate::model::program::control_flow::Transactions;
-use crate::model::program::{Party, QueueSchema, Relation, Scenario};
+use crate::model::program::{QueueSchema, Relation, Scenario};
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 use std::ops::Deref;
 
 pub struct Editable<'t> {
@@ -15,7 +16,11 @@ pub struct Editable<'t> {
     pub scenario: &'t Scenario,
     /// The end of the run without faults.
     end: OnceCell<World>,
-    facts: Vec<BlockFacts<'t>>,
+    pub(super) facts: Vec<BlockFacts<'t>>,
+    /// For each line its steps, as indices into `facts` and their steps. Log rows are left out: they decide no edit.
+    steps: BTreeMap<u32, Vec<(usize, usize)>>,
+    /// For each line that runs a handler of its service, the line of that handler.
+    calls: BTreeMap<u32, u32>,
 }
 
 impl<'t> Deref for Editable<'t> {
@@ -28,51 +33,62 @@ impl<'t> Deref for Editable<'t> {
 
 impl<'t> Editable<'t> {
     pub fn new(text: &'t str, scenario: &'t Scenario) -> Editable<'t> {
+        let (outline, facts) = (Outline::without_qualifiers(text), BlockFacts::all(scenario));
         Editable {
-            outline: Outline::new(text),
+            steps: steps_by_line(&facts),
+            calls: calls_by_line(&outline),
+            outline,
             scenario,
             end: OnceCell::new(),
-            facts: BlockFacts::all(scenario),
+            facts,
         }
     }
 
-    /// The facts about the trigger that this line belongs to.
-    pub(in crate::analysis::edits) fn facts_of(&self, line: &Block<'_>) -> Option<&BlockFacts<'t>> {
-        let earlier = self
-            .facts
-            .iter()
-            .filter(|facts| facts.code().next().is_some() && facts.line() <= line.line);
-        earlier.max_by_key(|facts| facts.line())
+    /// The blocks from a declaration down to this line.
+    pub(super) fn path_to(&self, line: u32) -> Vec<&Block<'t>> {
+        let (mut path, mut level) = (Vec::new(), &self.blocks);
+        while let Some(block) = level[..level.partition_point(|block| block.line <= line)].last() {
+            path.push(block);
+            level = &block.children;
+        }
+        path
     }
 
-    /// The steps of a line, in its trigger and in each one that runs its handler.
-    pub(in crate::analysis::edits) fn steps_at(&self, line: &Block<'_>) -> impl Iterator<Item = &StepFacts<'t>> {
-        self.facts
-            .iter()
-            .flat_map(|facts| &facts.steps)
-            .filter(|step| step.line == line.line)
+    /// The handler of its own service that a line runs.
+    pub(super) fn method_of(&self, line: &Block<'_>) -> Option<&Block<'t>> {
+        self.path_to(*self.calls.get(&line.line)?).pop()
     }
 
-    pub(crate) fn has_lock_clause(&self, line: &Block<'_>) -> bool {
-        self.steps_at(line).any(StepFacts::has_lock_clause)
+    /// The lines of its own service that run a handler.
+    pub(super) fn calls_of(&self, method: &Block<'_>) -> Vec<&Block<'t>> {
+        let calls = self.calls.iter().filter(|(_, called)| **called == method.line);
+        calls.filter_map(|(line, _)| self.path_to(*line).pop()).collect()
     }
 
-    /// The `begin` of the transaction that the trigger of a line has open there, in this database or in any.
-    pub(crate) fn transaction_at(&self, line: &Block<'_>, database: Option<&Block<'_>>) -> Option<&Block<'t>> {
-        let facts = self.facts_of(line)?;
-        // A line such as `try` has no instruction, so the next one counts.
-        let places = facts
-            .code()
-            .filter_map(|(pc, instruction)| Some((instruction.line()?, pc)));
-        let (_, pc) = places.filter(|(number, _)| *number >= line.line).min()?;
+    /// True for a handler that no `call` names.
+    pub(super) fn is_method(&self, trigger: &Block<'_>) -> bool {
+        trigger.is("handle") && self.facts.iter().all(|facts| facts.line() != trigger.line)
+    }
 
-        let transactions = Transactions::around(facts.service, pc);
-        let open = transactions.at(pc).find(|open| match open.party {
-            Party::Database(index) => database.is_none_or(|wanted| self.is_database(index, wanted)),
-            _ => false,
-        })?;
-        let begin = facts.instruction(open.begin).line()?;
-        self.service_blocks().find(|block| block.line == begin)
+    /// The trigger whose pass runs a line. For a method it is that of its first caller.
+    pub(super) fn trigger_of(&self, line: &Block<'_>) -> Option<&Block<'t>> {
+        let trigger = *self.path_to(line.line).get(1)?;
+        if self.is_method(trigger) {
+            return self.trigger_of(self.calls_of(trigger).first()?);
+        }
+        Some(trigger)
+    }
+
+    /// The facts about the trigger whose pass runs a line.
+    pub(super) fn facts_of(&self, line: &Block<'_>) -> Option<&BlockFacts<'t>> {
+        let trigger = self.trigger_of(line)?;
+        self.facts.iter().find(|facts| facts.line() == trigger.line)
+    }
+
+    /// The steps that stand in a line, in each trigger that runs it.
+    pub(super) fn steps_at(&self, line: &Block<'_>) -> impl Iterator<Item = &StepFacts<'t>> {
+        let places = self.steps.get(&line.line).into_iter().flatten();
+        places.map(|(block, step)| &self.facts[*block].steps[*step])
     }
 
     pub(crate) fn is_database(&self, index: u16, database: &Block<'_>) -> bool {
@@ -96,6 +112,11 @@ impl<'t> Editable<'t> {
         self.declared("service").flat_map(Block::descendants)
     }
 
+    /// The triggers, methods and settings of all services.
+    pub(super) fn service_members(&self) -> impl Iterator<Item = &Block<'t>> {
+        self.declared("service").flat_map(|service| &service.children)
+    }
+
     /// Each `queue` line with the rules that it has, those of its product included.
     pub fn queues(&self) -> impl Iterator<Item = (&Block<'t>, &QueueSchema)> {
         let program = &self.scenario.program;
@@ -111,12 +132,6 @@ impl<'t> Editable<'t> {
                 Some((block, program.queues.iter().find(is_it)?))
             })
         })
-    }
-
-    /// The declaration of the single database of a service.
-    pub fn database_of(&self, body: &Body<'_>) -> Option<&Block<'t>> {
-        let name = body.database()?;
-        self.declared("database").find(|block| block.name() == name)
     }
 
     /// Returns an unused table name. For a service with several databases, it must be unused in every database.
@@ -196,17 +211,44 @@ impl<'t> Editable<'t> {
     }
 }
 
+fn steps_by_line(facts: &[BlockFacts<'_>]) -> BTreeMap<u32, Vec<(usize, usize)>> {
+    let mut found: BTreeMap<u32, Vec<(usize, usize)>> = BTreeMap::new();
+    for (number, block) in facts.iter().enumerate() {
+        for (index, step) in block.steps.iter().enumerate().filter(|(_, step)| !step.is_log) {
+            found.entry(step.line).or_default().push((number, index));
+        }
+    }
+    found
+}
+
+fn calls_by_line(outline: &Outline<'_>) -> BTreeMap<u32, u32> {
+    let mut found = BTreeMap::new();
+    for service in outline.declared("service") {
+        for line in service.children.iter().flat_map(Block::descendants) {
+            // A handler cannot run itself, so such a line means a function of that name.
+            if let Some((method, _)) = inlined(service, line)
+                && !leads_to(service, &found, method, line)
+            {
+                found.insert(line.line, method.line);
+            }
+        }
+    }
+    found
+}
+
+fn leads_to(service: &Block<'_>, calls: &BTreeMap<u32, u32>, method: &Block<'_>, line: &Block<'_>) -> bool {
+    let mut called = calls
+        .range(method.line..=method.last_line)
+        .filter_map(|(_, head)| service.children.iter().find(|other| other.line == *head));
+    encloses(method, line) || called.any(|next| leads_to(service, calls, next, line))
+}
+
 /// The words behind `begin`, `commit` and `rollback`: a service with several databases must name one.
 pub fn on_database(body: &Body<'_>, database: &Block<'_>) -> String {
     match body.database() {
         Some(_) => String::new(),
         None => format!(" on {}", database.name()),
     }
-}
-
-/// True for a `begin`, `commit` or `rollback` of this database. `begin on kafka` starts no transaction of it.
-pub fn is_on(request: &[Word<'_>], database: &Block<'_>) -> bool {
-    request.behind("on").is_none_or(|name| name.begins(database.name()))
 }
 
 /// The tables of a database, with their names.

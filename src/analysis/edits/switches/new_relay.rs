@@ -1,7 +1,9 @@
 //! The outbox: the message is stored in the transaction of the work, and a relay sends it.
 
-use super::editable::{Editable, free, is_on, name_before_columns, on_database};
-use crate::analysis::edits::reading::{does, ends_pass, inlined, is_of_broker, lines_of, sends, variable};
+use crate::analysis::edits::borders::flattened;
+use crate::analysis::edits::editable::{Editable, free, name_before_columns, on_database};
+use crate::analysis::edits::facts::StepFacts;
+use crate::analysis::edits::reading::{does, ends_pass, lines_of, located, variable};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
 
 /// Columns that every outbox has.
@@ -14,19 +16,19 @@ struct OutboxColumn<'d> {
     value: &'d [Word<'d>],
 }
 
+/// True for the `publish` or `call` itself, and not for a `try` or method around it.
+pub fn is_request(statement: &Statement<'_>) -> bool {
+    statement.kind == StatementKind::Send && does(statement.block, &["publish", "call"])
+}
+
 /// Stores the request at this index in a new table of the database, and adds a relay that sends it.
 pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>, at: usize) -> Option<Vec<Splice>> {
     // Directly following requests also go through the outbox, or they would overtake this one.
     let count = body.statements[at..]
         .iter()
-        .take_while(|statement| statement.kind == StatementKind::Send)
+        .take_while(|statement| is_request(statement))
         .count();
     let sends = &body.statements[at..at + count];
-    // The relay retries, so handlers for outages can be dropped. A handler for refusals cannot, so the edit does not apply.
-    let mut handlers = sends.iter().flat_map(|send| send.handlers);
-    if handlers.any(|handler| handler.words.has("refused")) {
-        return None;
-    }
     let (columns, requests) = relayed(editable, sends)?;
     let table = editable.free_table(body, database, "outbox");
     let listed = |each: &dyn Fn(&OutboxColumn<'_>) -> String| columns.iter().map(each).collect::<Vec<_>>().join(", ");
@@ -59,7 +61,6 @@ pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>
         body,
         database,
         &body.statements[first..at + count],
-        first,
         &insert.join("\n"),
     )?;
     // A transaction of the broker around a single request would be empty now, and still fail in an outage.
@@ -70,7 +71,7 @@ pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>
         && does(commit.block, &["commit"])
         && [begin, commit]
             .iter()
-            .all(|own| is_of_broker(editable, own.block) && own.handlers.is_empty())
+            .all(|own| editable.runs(own.block, StepFacts::is_border_of_broker) && own.handlers.is_empty())
     {
         splices.extend([begin, commit].map(|own| (own.lines.clone(), String::new())));
     }
@@ -81,9 +82,7 @@ pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>
 
 /// Assignments between a commit and the request at this index move into the transaction with it. Returns the index of the first.
 fn start_of_preparation(editable: &Editable<'_>, body: &Body<'_>, at: usize) -> usize {
-    let only_assigns = |line: &Block<'_>| {
-        variable(line).is_some() && editable.steps_at(line).next().is_none() && inlined(body.service, line).is_none()
-    };
+    let only_assigns = |line: &Block<'_>| variable(line).is_some() && editable.steps_run_by(line).is_empty();
     match body.statements[..at]
         .iter()
         .rposition(|statement| !only_assigns(statement.block))
@@ -110,33 +109,53 @@ fn stored_value(
     format!(":{name}")
 }
 
-/// Replaces the requests by the insert. An `if` or `for` that contains only these requests moves into the transaction too.
+/// Replaces the requests by the insert. An `if`, `for` or method that contains only these requests moves into the transaction too.
 fn replaced(
     editable: &Editable<'_>,
     body: &Body<'_>,
     database: &Block<'_>,
     sends: &[Statement<'_>],
-    at: usize,
     insert: &str,
 ) -> Option<Vec<Splice>> {
-    if let Some(mut splices) = stored(editable, body, database, at, insert) {
-        splices.push((sends.first()?.lines.start..sends.last()?.lines.end, String::new()));
+    // The relay retries, so handlers for outages can be dropped. A handler for refusals cannot, so the edit does not apply.
+    if sends
+        .iter()
+        .flat_map(|send| send.handlers)
+        .any(|handler| handler.words.has("refused"))
+    {
+        return None;
+    }
+    let lines = sends.first()?.lines.start..sends.last()?.lines.end;
+    let flat = flattened(editable, body, false);
+    let at = flat
+        .statements
+        .iter()
+        .position(|statement| statement.lines.start == lines.start)?;
+    if let Some(mut splices) = stored(editable, &flat, database, at, insert) {
+        splices.push((lines, String::new()));
         return Some(splices);
     }
-    let is_alone = sends.len() == body.statements.len() && (body.owner.is("if") || body.owner.is("for"));
-    let is_owner = |statement: &Statement<'_>| {
-        is_alone && statement.block.line == body.owner.line && statement.handlers.is_empty()
-    };
+    if sends.len() < body.statements.len() {
+        return None;
+    }
+
     let bodies = editable.bodies();
-    let (outer, at) = bodies
-        .iter()
-        .find_map(|outer| Some((outer, outer.statements.iter().position(is_owner)?)))?;
-    let insert = format!(
-        "{}\n  {}",
-        editable.code(&body.owner.words),
-        insert.replace('\n', "\n  ")
-    );
-    replaced(editable, outer, database, &outer.statements[at..=at], at, &insert)
+    let call = editable.only_call_of(body.owner);
+    let (outer, owner) = located(&bodies, call.unwrap_or(body.owner))?;
+    let (head, moved) = (editable.code(&owner.block.words), std::slice::from_ref(owner));
+    if call.is_some() {
+        let mut splices = replaced(editable, outer, database, moved, &head)?;
+        splices.push((lines.clone(), editable.new_lines(lines.start, lines.start, insert).1));
+        return Some(splices);
+    }
+    if body.owner.is("try") {
+        return replaced(editable, outer, database, moved, insert);
+    }
+    if !(body.owner.is("if") || body.owner.is("for")) || !owner.handlers.is_empty() {
+        return None;
+    }
+    let block = format!("{head}\n  {}", insert.replace('\n', "\n  "));
+    replaced(editable, outer, database, moved, &block)
 }
 
 /// Puts the insert into the transaction before, around or behind the request at this index; without any, into a new one with the writes
@@ -150,41 +169,33 @@ fn stored(
 ) -> Option<Vec<Splice>> {
     let send = &body.statements[at];
     let lines = |place: usize, text: &str| editable.new_lines(place, send.lines.start, text);
-    let is_of_database = |block: &Block<'_>| is_on(&block.words, database);
     let mut steps = body.statements[at..]
         .iter()
         .flat_map(lines_of)
-        .filter(|line| sends(line))
+        .filter(|line| editable.sends(line))
         .take(1)
-        .flat_map(|line| editable.steps_at(line));
+        .flat_map(|line| editable.steps_run_by(line));
     let is_open = steps.any(|step| step.open_databases().any(|open| editable.is_database(open, database)));
     let commits = || {
         body.of_kind(StatementKind::Commit)
-            .filter(|(_, commit)| is_of_database(commit.block))
+            .filter(|(_, commit)| editable.is_on(commit.block, database))
     };
-    let place = match commits().rfind(|(index, _)| *index < at).or(commits().next()) {
-        _ if is_open => send.lines.start,
-        Some((index, _))
-            if body.statements[index.min(at)..index.max(at)]
-                .iter()
-                .flat_map(lines_of)
-                .any(|own| {
-                    ends_pass(own) || variable(own).is_some_and(|name| insert.contains(&format!(":{name}")))
-                }) =>
-        {
-            return None;
-        }
-        Some((_, commit)) => commit.lines.start,
-        None => {
-            let writes = || body.of_kind(StatementKind::Write).map(|(_, write)| &write.lines);
-            let start = writes().next()?.start.min(send.lines.start);
-            let end = writes().next_back()?.end.max(send.lines.start);
-            let on = on_database(body, database);
-            let commit = lines(end, &format!("{insert}\ncommit{on}"));
-            return Some(vec![lines(start, &format!("begin{on}")), commit]);
-        }
-    };
-    Some(vec![lines(place, insert)])
+    if is_open {
+        return Some(vec![lines(send.lines.start, insert)]);
+    }
+
+    if let Some((index, commit)) = commits().rfind(|(index, _)| *index < at).or(commits().next()) {
+        let mut between = body.statements[index.min(at)..index.max(at)].iter().flat_map(lines_of);
+        let is_in_the_way = between
+            .any(|line| ends_pass(line) || variable(line).is_some_and(|name| insert.contains(&format!(":{name}"))));
+        return (!is_in_the_way).then(|| vec![editable.new_lines(commit.lines.start, commit.lines.start, insert)]);
+    }
+
+    let start = body.next(StatementKind::Write, 0)?.lines.start.min(send.lines.start);
+    let (_, last) = body.of_kind(StatementKind::Write).next_back()?;
+    let on = on_database(body, database);
+    let commit = lines(last.lines.end.max(send.lines.start), &format!("{insert}\ncommit{on}"));
+    Some(vec![lines(start, &format!("begin{on}")), commit])
 }
 
 /// Returns the columns for the fields of these requests, and the requests as the relay makes them. Equal fields share a column.
