@@ -2,8 +2,9 @@
 
 use super::RULES_MAX;
 use super::candidate::{Proposal, Swept};
-use super::settings;
-use super::table::{ALL_EDITS, Edit, EditRole, Editable, exactly_once_at};
+use super::editable::Editable;
+use super::table::{ALL_EDITS, Edit, EditRole, exactly_once_at};
+use super::{settings, vetoes};
 use crate::model::program::FindingKind;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -86,7 +87,7 @@ impl Exploration {
             if !has_room || proposal.edits.len() == EDITS_MAX || !cures || !fits(edit, design) {
                 continue;
             }
-            for text in (edit.propose)(&editable) {
+            for text in vetoes::allowed_texts(edit, &editable) {
                 // One edit can undo another. The offer names the fewest edits that give its text.
                 let is_detour =
                     |known: &&mut Proposal| known.edits.len() > proposal.edits.len() + 1 && known.text == text;

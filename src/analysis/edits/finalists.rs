@@ -1,9 +1,11 @@
 //! Selects the designs that get the thorough check, for each slot in the list of offers.
 
 use super::candidate::{Candidate, Proposal, Swept};
+use super::editable::Editable;
 use super::judgement::is_progress;
+use super::keys::takes_no_key;
 use super::read;
-use super::table::{EditRole, Editable, Weaker, exactly_once_at, is_once_in_unread_queue, takes_no_key, weakened};
+use super::table::{EditRole, Weaker, exactly_once_at, is_once_in_unread_queue, weakened};
 use super::vetoes;
 use crate::analysis::search::DesignCheck;
 use crate::analysis::verdict::Verdict;

@@ -4,8 +4,8 @@
 //! accepts a new loss, and "at least one" a new duplicate. Here both count as "one", and calls count even without a promise.
 
 use super::candidate::Candidate;
+use super::editable::Editable;
 use super::switches::{SwitchKind, set_to};
-use super::table::Editable;
 use super::{faults, read};
 use crate::analysis::search::probe_faults;
 
