@@ -3,7 +3,7 @@
 use super::moves::EditedBlock;
 use crate::analysis::edits::facts::StepFacts;
 use crate::model::expression::{ErrorClass, Expr};
-use crate::model::program::Instruction;
+use crate::model::program::{Instruction, TriggerKind};
 
 /// A message that fails at one of its entries would never get to the others, and a `repeat` is the author's own retry.
 pub(super) fn fails_amid_entries(edit: &EditedBlock<'_>) -> bool {
@@ -30,13 +30,14 @@ pub(super) fn fails_before_count(edit: &EditedBlock<'_>) -> bool {
 /// The loop now ends at a failure, and the acknowledgement of the whole batch also covers the messages behind it.
 pub(super) fn acknowledges_rest_of_batch(edit: &EditedBlock<'_>) -> bool {
     let block = edit.after;
-    let Some(round) = block.steps.iter().find_map(|step| block.loop_around(step)) else {
+    let TriggerKind::Receive { message: batch, .. } = block.kind else {
         return false;
     };
-    let acknowledges_all = block
-        .steps
-        .iter()
-        .any(|step| step.acknowledges() && step.pc >= round.end);
+    // The `ack` of a list is a loop of one step.
+    let acknowledges_all = block.steps.iter().filter(|step| step.acknowledges()).any(|ack| {
+        let start = block.instruction(ack.pc.saturating_sub(2));
+        matches!(start, Instruction::ForStart { list, .. } if *block.origin(list) == Expr::Local(*batch))
+    });
     acknowledges_all && !block.steps.iter().any(StepFacts::nacks) && edit.is_changed()
 }
 

@@ -92,13 +92,16 @@ pub(super) fn is_handled_call<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, 
     })
 }
 
-/// The `return` of a method assigns its result, and jumps to its end.
+/// The `return` of a method assigns its result, and jumps over the jump that ends its `on` block.
 fn returns_value(block: &BlockFacts<'_>, pc: Pc) -> bool {
-    let value = match block.instruction(pc) {
-        Instruction::Return { value, .. } => value,
-        Instruction::Set { value, .. } if matches!(block.instruction(pc + 1), Instruction::Jump(to) if *to > pc) => {
-            value
-        }
+    let value = match &block.service.code[pc as usize..] {
+        [Instruction::Return { value, .. }, ..] => value,
+        [
+            Instruction::Set { value, .. },
+            Instruction::Jump(end),
+            Instruction::Jump(_),
+            ..,
+        ] if *end > pc + 2 => value,
         _ => return false,
     };
     *value != Expr::Literal(Value::Null)
