@@ -4,7 +4,8 @@ use crate::analysis::edits::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::base::value::Value;
 use crate::model::expression::Expr;
 use crate::model::program::conditions::condition_columns;
-use crate::model::program::{Instruction, Pc, TriggerKind};
+use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{Instruction, TriggerKind};
 
 /// Where nothing runs the block again, a rollback leaves the message without its cause. Elsewhere a receiver that uses a changed table
 /// can arrive before the commit.
@@ -82,29 +83,30 @@ pub(super) fn is_backed_by_outbox<'p>(step: &StepFacts<'p>, block: &BlockFacts<'
 
 /// An `on` block notes, announces or answers that this call has failed. It would not run if a relay made the call.
 pub(super) fn is_handled_call<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
-    if !step.calls() {
+    if !step.calls() || block.service.handlers_of(step.pc).next().is_none() {
         return false;
     }
-    block.service.handlers_of(step.pc).any(|handler| {
-        let handling = block.error_handling(handler.pc);
-        let answers = handling.iter().any(|pc| returns_value(block, *pc));
-        answers || block.steps_in(&handling).any(StepFacts::has_effect)
-    })
+    // Only the compiled handler has the answers of a method whose caller ignores them.
+    let siblings = TriggerBlock::all(&block.scenario.program).filter(|other| other.service == block.block.service);
+    siblings
+        .map(|other| BlockFacts::of(block.scenario, other))
+        .any(|other| {
+            other
+                .steps
+                .iter()
+                .any(|copy| copy.line == step.line && reacts_to_failure(copy, &other))
+        })
 }
 
-/// The `return` of a method assigns its result, and jumps over the jump that ends its `on` block.
-fn returns_value(block: &BlockFacts<'_>, pc: Pc) -> bool {
-    let value = match &block.service.code[pc as usize..] {
-        [Instruction::Return { value, .. }, ..] => value,
-        [
-            Instruction::Set { value, .. },
-            Instruction::Jump(end),
-            Instruction::Jump(_),
-            ..,
-        ] if *end > pc + 2 => value,
-        _ => return false,
-    };
-    *value != Expr::Literal(Value::Null)
+fn reacts_to_failure(step: &StepFacts<'_>, block: &BlockFacts<'_>) -> bool {
+    block.service.handlers_of(step.pc).any(|handler| {
+        let handling = block.error_handling(handler.pc);
+        let answers = handling.iter().any(|pc| match block.instruction(*pc) {
+            Instruction::Return { value, .. } => *value != Expr::Literal(Value::Null),
+            _ => false,
+        });
+        answers || block.steps_in(&handling).any(StepFacts::has_effect)
+    })
 }
 
 /// A row is inserted before the call and deleted after it. A relay would call without that lock.
