@@ -4,6 +4,7 @@ use crate::analysis::edits::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::base::value::Value;
 use crate::model::expression::Expr;
 use crate::model::program::conditions::condition_columns;
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Instruction, TriggerKind};
 
 /// Where nothing runs the block again, a rollback leaves the message without its cause. Elsewhere a receiver that uses a changed table
@@ -82,12 +83,28 @@ pub(super) fn is_backed_by_outbox<'p>(step: &StepFacts<'p>, block: &BlockFacts<'
 
 /// An `on` block notes, announces or answers that this call has failed. It would not run if a relay made the call.
 pub(super) fn is_handled_call<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
-    if !step.calls() {
+    if !step.calls() || block.service.handlers_of(step.pc).next().is_none() {
         return false;
     }
+    // Only the compiled handler has the answers of a method whose caller ignores them.
+    let siblings = TriggerBlock::all(&block.scenario.program).filter(|other| other.service == block.block.service);
+    siblings
+        .map(|other| BlockFacts::of(block.scenario, other))
+        .any(|other| {
+            other
+                .steps
+                .iter()
+                .any(|copy| copy.line == step.line && reacts_to_failure(copy, &other))
+        })
+}
+
+fn reacts_to_failure(step: &StepFacts<'_>, block: &BlockFacts<'_>) -> bool {
     block.service.handlers_of(step.pc).any(|handler| {
         let handling = block.error_handling(handler.pc);
-        let answers = handling.iter().any(|pc| matches!(block.instruction(*pc), Instruction::Return { value, .. } if *value != Expr::Literal(Value::Null)));
+        let answers = handling.iter().any(|pc| match block.instruction(*pc) {
+            Instruction::Return { value, .. } => *value != Expr::Literal(Value::Null),
+            _ => false,
+        });
         answers || block.steps_in(&handling).any(StepFacts::has_effect)
     })
 }
