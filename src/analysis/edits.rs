@@ -16,6 +16,7 @@ mod copies;
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) mod early_search;
 mod edited_services;
+mod examination;
 mod exploration;
 mod facts;
 mod fault_places;

@@ -86,6 +86,15 @@ impl Finalist {
         }
     }
 
+    /// The names of its edits, or that of its choice.
+    pub fn names(&self) -> Vec<&'static str> {
+        match self {
+            Finalist::Edited(OfferSlot::Choice(weaker), _) => vec![weaker.name()],
+            Finalist::Edited(_, design) => design.proposal().names(),
+            Finalist::Sibling(_) => Vec::new(),
+        }
+    }
+
     /// The text that would be offered, and its check.
     pub fn start(&self, original: &Swept) -> Option<(Candidate, DesignCheck)> {
         let (place, design) = match self {

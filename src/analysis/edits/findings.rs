@@ -1,6 +1,6 @@
 //! The results of a search so far: the designs that were tried, and the offers among them.
 
-use super::candidate::{Candidate, Swept};
+use super::candidate::{Candidate, Proposal, Swept};
 use super::edited_services::EditedServices;
 use super::exploration::{Exploration, is_promising};
 use super::finalists::{self, Finalist, OfferSlot};
@@ -10,7 +10,7 @@ use super::rank::{OfferRank, rank};
 use super::table::inbox::{is_message_id, stored_field};
 use super::table::{EditRole, REPEATING, Weaker, takes_no_key};
 use super::{LineChange, facts, judgement, vetoes};
-use crate::analysis::search::{Assumption, CrashOutcomes, DesignCheck, PointCount};
+use crate::analysis::search::{Assumption, CheckState, CrashOutcomes, DesignCheck, PointCount};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
@@ -52,9 +52,43 @@ impl Findings {
         }
     }
 
+    /// True if nothing is left to try.
+    pub fn is_complete(&self) -> bool {
+        self.exploration.is_none() && self.finalists.is_empty()
+    }
+
+    pub fn note_tried_edits(&mut self, proposal: &Proposal) {
+        for name in proposal.names() {
+            if !self.tried_edits.contains(&name) {
+                self.tried_edits.push(name);
+            }
+        }
+    }
+
+    /// A check that was cut ends the search, since no finalist can be judged without it.
+    pub fn set_baseline(&mut self, check: &DesignCheck) {
+        if check.state() == CheckState::TooLarge {
+            self.exploration = None;
+            self.finalists.clear();
+            return;
+        }
+        self.baseline = Some(Baseline::of(&self.original, check));
+    }
+
+    /// Makes a design the next finalist, if its exact count still qualifies it.
+    pub fn add_recounted(&mut self, slot: OfferSlot, candidate: Candidate, check: &DesignCheck) {
+        let Some(design) = candidate.swept(check) else { return };
+        if slot.takes(&self.original, &design) {
+            self.finalists.insert(0, Finalist::Edited(slot, Rc::new(design)));
+        }
+    }
+
     /// Records the result of a proposal. An `OwnRepair` ends the exploration, so a candidate for it becomes a finalist at once.
-    pub fn add(&mut self, design: Option<Swept>) {
-        let (Some(design), Some(exploration)) = (design.map(Rc::new), &mut self.exploration) else {
+    pub fn add(&mut self, candidate: Candidate, check: &DesignCheck) {
+        if check.state() == CheckState::Endless {
+            return;
+        }
+        let (Some(design), Some(exploration)) = (candidate.swept(check).map(Rc::new), &mut self.exploration) else {
             return;
         };
         let is_plain = design.proposal().setting.is_none() && !design.candidate.holds_locks_longer();

@@ -1,18 +1,17 @@
 //! The search for offers, in slices: checks the original, then the edited texts, then the best of them thoroughly.
 
-use super::candidate::{Candidate, LIMITS, Swept};
+use super::candidate::{Candidate, Swept};
 use super::confirmation::Confirmation;
 use super::copies::Copies;
+use super::examination::{OfferExamination, StageResult};
 use super::exploration::Exploration;
 use super::finalists::{Finalist, OfferSlot};
 use super::findings::Findings;
-use super::judgement::Baseline;
 use super::offer::{Offer, OfferKind, OfferRemark};
-use super::regressions::SideBySide;
 use super::sweeper::Sweeper;
-use super::table::{EditRole, takes_no_key};
+use super::table::takes_no_key;
 use super::vetoes;
-use crate::analysis::search::{CheckOptions, CheckStage, CheckState, DesignCheck, KeptChecks, StagedCheck};
+use crate::analysis::search::{CheckStage, CheckState, DesignCheck, KeptChecks, StagedCheck};
 use crate::base::limits::REPAIR_EXPLORATION_WORK;
 use crate::base::meter::WorkMeter;
 use crate::base::texts::Language;
@@ -36,8 +35,6 @@ pub struct OfferSearch {
     work: u64,
     /// The edits of the text under examination.
     examined: Vec<&'static str>,
-    /// That text has held in all timings, so the search for its doubts need not repeat them.
-    has_held_in_timings: bool,
     /// True if a limit prevented the check of some text.
     is_cut: bool,
     sweeper: Sweeper,
@@ -67,11 +64,40 @@ pub(super) enum SearchHalt {
 enum SearchStep {
     Original(Candidate, StagedCheck),
     Check(CheckSubject, DesignCheck),
-    /// An offer that has passed its check, and now runs beside the original.
-    Comparison(Finalist, Offer, SideBySide),
-    /// An offer that still lacks its doubts, and the rules of clients that it rests on.
-    Doubts(Finalist, Offer, DesignCheck),
+    Examination(Finalist, OfferExamination),
     Confirmation(Finalist, Offer, Confirmation),
+}
+
+impl SearchStep {
+    /// The budget is for the search, whatever the size of the user's text.
+    fn is_budgeted(&self) -> bool {
+        match self {
+            SearchStep::Original(..) | SearchStep::Confirmation(..) | SearchStep::Check(CheckSubject::Copy(_), _) => {
+                false
+            }
+            SearchStep::Check(..) | SearchStep::Examination(..) => true,
+        }
+    }
+
+    fn finalist(&self) -> Option<&Finalist> {
+        match self {
+            SearchStep::Examination(finalist, _) | SearchStep::Confirmation(finalist, ..) => Some(finalist),
+            SearchStep::Original(..) | SearchStep::Check(..) => None,
+        }
+    }
+
+    fn of_finalist(finalist: Finalist, original: &Swept) -> Option<SearchStep> {
+        if let Finalist::Edited(slot, design) = &finalist
+            && design.is_estimate
+            && (!design.holds() || *slot == OfferSlot::PartialFix)
+        {
+            let candidate = vetoes::admitted(design.proposal().clone(), &original.candidate)?;
+            let check = candidate.check();
+            return Some(SearchStep::Check(CheckSubject::Recount(*slot, candidate), check));
+        }
+        let examination = OfferExamination::new(&finalist, original)?;
+        Some(SearchStep::Examination(finalist, examination))
+    }
 }
 
 /// The subject of the running check.
@@ -82,7 +108,6 @@ enum CheckSubject {
     Proposal(Candidate),
     /// A finalist whose failing crash points were estimated. Its offer needs their number.
     Recount(OfferSlot, Candidate),
-    Finalist(Finalist, Candidate),
 }
 
 impl OfferSearch {
@@ -110,7 +135,6 @@ impl OfferSearch {
             copies: None,
             findings: None,
             examined: Vec::new(),
-            has_held_in_timings: false,
             work: 0,
             is_cut: false,
         }
@@ -123,20 +147,15 @@ impl OfferSearch {
             && let Some(work) = slice.left_of(work)
         {
             let meter = WorkMeter::start();
-            // The budget is for the search, whatever the size of the user's text.
-            let is_budgeted = !matches!(
-                self.stage,
-                Some(
-                    SearchStep::Confirmation(..)
-                        | SearchStep::Original(..)
-                        | SearchStep::Check(CheckSubject::Copy(_), _)
-                )
-            );
+            let is_budgeted = self.stage.as_ref().is_none_or(SearchStep::is_budgeted);
             self.step(work);
             if is_budgeted {
                 self.work += meter.spent();
             }
-            if let (None, None, Some(findings)) = (&self.stage, self.halt, &mut self.findings) {
+            if self.stage.is_none()
+                && self.halt.is_none()
+                && let Some(findings) = &mut self.findings
+            {
                 findings.settle();
             }
         }
@@ -144,24 +163,17 @@ impl OfferSearch {
     }
 
     fn step(&mut self, work: u64) {
-        let is_over = match &mut self.stage {
-            None => return self.start_next(),
-            Some(SearchStep::Original(_, check)) => check.advance(self.sweeper.stage, work),
-            Some(SearchStep::Check(_, check) | SearchStep::Doubts(.., check)) => check.advance(work),
-            Some(SearchStep::Comparison(.., comparison)) => comparison.advance(),
-            Some(SearchStep::Confirmation(.., confirmation)) => confirmation.advance(work),
+        let Some(stage) = &mut self.stage else {
+            return self.start_next();
         };
-        match self.stage.take_if(|_| is_over) {
-            None => {}
-            Some(SearchStep::Original(original, check)) => self.conclude_original(original, &check),
-            Some(SearchStep::Doubts(finalist, offer, check)) => self.conclude_doubts(finalist, offer, check),
-            Some(SearchStep::Check(subject, check)) => self.conclude(subject, &check),
-            Some(SearchStep::Comparison(finalist, offer, comparison)) => {
-                self.conclude_comparison(finalist, offer, comparison)
-            }
-            Some(SearchStep::Confirmation(finalist, offer, confirmation)) => {
-                self.conclude_confirmation(&finalist, confirmation.confirmed(offer))
-            }
+        let is_over = match stage {
+            SearchStep::Original(_, check) => check.advance(self.sweeper.stage, work),
+            SearchStep::Check(_, check) => check.advance(work),
+            SearchStep::Examination(_, examination) => examination.advance(work),
+            SearchStep::Confirmation(.., confirmation) => confirmation.advance(work),
+        };
+        if is_over && let Some(stage) = self.stage.take() {
+            self.conclude(stage);
         }
     }
 
@@ -178,15 +190,7 @@ impl OfferSearch {
 
     /// True while a design waits for its thorough check, or gets it.
     pub(super) fn is_finalist(&self, design: &Rc<Swept>) -> bool {
-        let examined = match &self.stage {
-            Some(
-                SearchStep::Check(CheckSubject::Finalist(finalist, _), _)
-                | SearchStep::Comparison(finalist, ..)
-                | SearchStep::Doubts(finalist, ..)
-                | SearchStep::Confirmation(finalist, ..),
-            ) => Some(finalist),
-            _ => None,
-        };
+        let examined = self.stage.as_ref().and_then(SearchStep::finalist);
         let waiting = self.findings.iter().flat_map(|findings| &findings.finalists);
         waiting
             .chain(examined)
@@ -203,9 +207,10 @@ impl OfferSearch {
     /// "outbox + inbox", if an edited text is under examination.
     #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
     pub(crate) fn examined(&self, language: Language) -> Option<String> {
-        self.examined
-            .first()
-            .map(|_| super::table::joined_names(&self.examined, language))
+        if self.examined.is_empty() {
+            return None;
+        }
+        Some(super::table::joined_names(&self.examined, language))
     }
 
     /// True if a limit has left texts unchecked.
@@ -225,90 +230,69 @@ impl OfferSearch {
 
     /// The sentence above or instead of the offers, after the search: why there is no repair, or why every repair has a condition.
     pub fn remark(&self, language: Language) -> Option<String> {
-        let has_repair = self.offers().iter().any(|offer| offer.kind == OfferKind::Repair);
-        let has_holding = self
-            .offers()
-            .iter()
-            .any(|offer| offer.kind != OfferKind::Choice && offer.holds());
+        if !self.is_over() {
+            return None;
+        }
         let remark = match &self.findings {
-            _ if !self.is_over() => return None,
-            _ if self.halt.is_some() => OfferRemark::Incomplete,
-            Some(findings) if findings.original.kinds_to_cure().is_empty() => return None,
-            // For a failure without any fault it would point away from the cure, unless the party never takes a key.
-            Some(Findings {
-                party_of_choice: Some(party),
-                original,
-                ..
-            }) if original.candidate.undisturbed.kind().is_none() || !has_repair && takes_no_key(party) => {
-                OfferRemark::NoExactlyOnce {
-                    may_take_key: !takes_no_key(party),
-                    party: party.clone(),
-                }
-            }
-            _ if has_repair => return None,
-            _ if self.is_cut => OfferRemark::Incomplete,
-            _ if self.offers().is_empty() => OfferRemark::NothingQualifies(self.findings.as_ref()?.tried_edits.clone()),
-            // "No repair" would contradict its count.
-            _ if has_holding => return None,
-            _ => OfferRemark::NoRepair,
+            Some(findings) if self.halt.is_none() => final_remark(findings, self.is_cut)?,
+            _ => OfferRemark::Incomplete,
         };
         Some(remark.sentence(language))
     }
 
     fn is_over(&self) -> bool {
-        let is_open = |findings: &Findings| findings.exploration.is_some() || !findings.finalists.is_empty();
-        self.halt.is_some() || self.stage.is_none() && !self.findings.as_ref().is_some_and(is_open)
+        if self.halt.is_some() {
+            return true;
+        }
+        self.stage.is_none() && self.findings.as_ref().is_none_or(Findings::is_complete)
     }
 
     fn start_next(&mut self) {
-        let Some(findings) = &mut self.findings else { return };
-
+        let Some(findings) = &self.findings else { return };
         self.is_cut |= findings.exploration.as_ref().is_some_and(Exploration::is_full);
-        if !findings.finalists.is_empty() && findings.baseline.is_none() {
+
+        self.stage = if findings.finalists.is_empty() {
+            self.start_proposal()
+        } else if findings.baseline.is_none() {
             let check = findings.original.candidate.estimate().with_other_faults();
-            self.stage = Some(SearchStep::Check(CheckSubject::Baseline, check));
-        } else if !findings.finalists.is_empty() {
-            let finalist = findings.finalists.remove(0);
-            self.is_cut |= self.work > WORK_MAX;
-            self.examined = match &finalist {
-                Finalist::Edited(OfferSlot::Choice(weaker), _) => vec![weaker.name()],
-                Finalist::Edited(_, design) => design.proposal().names(),
-                Finalist::Sibling(_) => Vec::new(),
-            };
-            self.stage = match finalist {
-                _ if self.work > WORK_MAX => None,
-                Finalist::Edited(slot, design)
-                    if design.is_estimate && (!design.holds() || slot == OfferSlot::PartialFix) =>
-                {
-                    let candidate = vetoes::admitted(design.proposal().clone(), &findings.original.candidate);
-                    candidate.map(|own| {
-                        let check = own.check();
-                        SearchStep::Check(CheckSubject::Recount(slot, own), check)
-                    })
-                }
-                _ => finalist
-                    .start(&findings.original)
-                    .map(|(candidate, check)| SearchStep::Check(CheckSubject::Finalist(finalist, candidate), check)),
-            };
-        } else if let Some(exploration) = &mut findings.exploration {
-            let with_edits = self.work <= REPAIR_EXPLORATION_WORK;
-            self.is_cut |= !with_edits && exploration.has_edits_left() || self.work > SETTINGS_WORK_MAX;
-            let next = (self.work <= SETTINGS_WORK_MAX).then(|| exploration.next(&findings.original, with_edits));
-            let Some(proposal) = next.flatten() else {
-                return findings.end_exploration();
-            };
-            for name in proposal.names() {
-                if !findings.tried_edits.contains(&name) {
-                    findings.tried_edits.push(name);
-                }
-            }
-            let Some(candidate) = vetoes::admitted(proposal, &findings.original.candidate) else {
-                return;
-            };
-            self.examined = candidate.proposal.names();
-            let check = candidate.estimate();
-            self.stage = Some(SearchStep::Check(CheckSubject::Proposal(candidate), check));
+            Some(SearchStep::Check(CheckSubject::Baseline, check))
+        } else {
+            self.start_finalist()
+        };
+    }
+
+    fn start_proposal(&mut self) -> Option<SearchStep> {
+        let findings = self.findings.as_mut()?;
+        if self.work > SETTINGS_WORK_MAX {
+            self.is_cut = true;
+            findings.end_exploration();
+            return None;
         }
+
+        let exploration = findings.exploration.as_mut()?;
+        let with_edits = self.work <= REPAIR_EXPLORATION_WORK;
+        self.is_cut |= !with_edits && exploration.has_edits_left();
+        let Some(proposal) = exploration.next(&findings.original, with_edits) else {
+            findings.end_exploration();
+            return None;
+        };
+        findings.note_tried_edits(&proposal);
+
+        let candidate = vetoes::admitted(proposal, &findings.original.candidate)?;
+        self.examined = candidate.proposal.names();
+        let check = candidate.estimate();
+        Some(SearchStep::Check(CheckSubject::Proposal(candidate), check))
+    }
+
+    fn start_finalist(&mut self) -> Option<SearchStep> {
+        let findings = self.findings.as_mut()?;
+        let finalist = findings.finalists.remove(0);
+        self.examined = finalist.names();
+        if self.work > WORK_MAX {
+            self.is_cut = true;
+            return None;
+        }
+        SearchStep::of_finalist(finalist, &findings.original)
     }
 
     /// Checks the next copy. After the last one the search goes on in the user's text.
@@ -334,50 +318,20 @@ impl OfferSearch {
             findings.settled = earlier.settled;
             findings.party_of_choice = earlier.party_of_choice;
         }
-        (self.findings, self.work) = (Some(findings), 0);
+        self.findings = Some(findings);
+        self.work = 0;
     }
 
-    /// A loss that the offer does not declare as its price drops it.
-    fn conclude_comparison(&mut self, finalist: Finalist, offer: Offer, comparison: SideBySide) {
-        let may_lose = self
-            .findings
-            .as_ref()
-            .is_some_and(|findings| findings.may_lose(&finalist));
-        if may_lose || !comparison.has_severe_loss() {
-            let regressions = comparison.regressions;
-            self.complete(finalist, Offer { regressions, ..offer });
-        }
-    }
-
-    /// Accepts an offer, after its confirmation if it is from a copy.
-    fn confirm(&mut self, finalist: Finalist, mut offer: Offer) {
-        let (Some(Copies { whole, .. }), Some(findings)) = (&self.copies, &mut self.findings) else {
-            return;
-        };
-        offer.before = whole.count;
-        match &finalist {
-            Finalist::Edited(slot, design) if !Rc::ptr_eq(whole, &findings.original) => {
-                match Confirmation::new(*slot, design, whole, &self.sweeper) {
-                    Some(confirmation) => self.stage = Some(SearchStep::Confirmation(finalist, offer, confirmation)),
-                    None => self.try_larger_copy(),
-                }
-            }
-            _ => findings.accept(&finalist, offer),
-        }
-    }
-
-    /// Goes on with an offer, after a whole check of its text if that can add a doubt or a rule of a client.
-    fn complete(&mut self, finalist: Finalist, offer: Offer) {
-        let scenario = super::read(&offer.text);
-        if let Some(scenario) = scenario.filter(|own| offer.may_have_doubts() || DesignCheck::may_assume_client(own)) {
-            let options = CheckOptions::crashes(&super::faults(&scenario));
-            let mut check = DesignCheck::of(&offer.text, &scenario, options, LIMITS);
-            if self.has_held_in_timings {
-                check = check.without_timings();
-            }
-            self.stage = Some(SearchStep::Doubts(finalist, offer, check));
-        } else {
-            self.confirm(finalist, offer);
+    fn conclude(&mut self, stage: SearchStep) {
+        match stage {
+            SearchStep::Original(original, check) => self.conclude_original(original, &check),
+            SearchStep::Check(subject, check) => self.conclude_check(subject, &check),
+            SearchStep::Examination(finalist, examination) => self.conclude_examination(finalist, examination),
+            SearchStep::Confirmation(finalist, offer, confirmation) => match confirmation.confirmed(offer) {
+                Some(offer) => self.accept_confirmed(&finalist, offer),
+                None if self.is_early() => self.halt = Some(SearchHalt::OfferFailed),
+                None => self.try_larger_copy(),
+            },
         }
     }
 
@@ -388,74 +342,113 @@ impl OfferSearch {
         self.try_larger_copy();
     }
 
-    fn conclude_doubts(&mut self, finalist: Finalist, mut offer: Offer, check: DesignCheck) {
-        let result = check.result();
-        if offer.may_have_doubts() {
-            offer.doubts = result.doubts;
+    fn conclude_check(&mut self, subject: CheckSubject, check: &DesignCheck) {
+        self.is_cut |= check.state() == CheckState::TooLarge;
+        match (subject, &mut self.findings) {
+            (CheckSubject::Copy(copy), _) => self.conclude_copy(copy, check),
+            (CheckSubject::Baseline, Some(findings)) => findings.set_baseline(check),
+            (CheckSubject::Proposal(candidate), Some(findings)) => findings.add(candidate, check),
+            (CheckSubject::Recount(slot, candidate), Some(findings)) => findings.add_recounted(slot, candidate, check),
+            (_, None) => {}
         }
-        offer.client_rules = result.client_rules;
-        if let Some(kept) = self.sweeper.kept.as_ref().filter(|_| self.in_copy().is_none()) {
-            kept.adopt(&offer.text, check);
-        }
-        self.confirm(finalist, offer);
     }
 
-    fn conclude_confirmation(&mut self, finalist: &Finalist, confirmed: Option<Offer>) {
-        let is_early = self.sweeper.stage == CheckStage::FirstVisits;
-        let (Some(offer), Some(findings)) = (confirmed, &mut self.findings) else {
-            return match is_early {
-                true => self.halt = Some(SearchHalt::OfferFailed),
-                false => self.try_larger_copy(),
-            };
+    fn conclude_copy(&mut self, copy: Candidate, check: &DesignCheck) {
+        let Some(copies) = &self.copies else { return };
+        match copy.swept(check) {
+            Some(copy) if copies.stands_in(&copy) => self.search_in(Rc::new(copy)),
+            _ => self.try_larger_copy(),
+        }
+    }
+
+    fn conclude_examination(&mut self, finalist: Finalist, examination: OfferExamination) {
+        self.is_cut |= examination.is_cut();
+
+        // Nobody else needs the check of a copy.
+        let kept = match self.in_copy() {
+            Some(_) => None,
+            None => self.sweeper.kept.as_ref(),
         };
-        if is_early && let Finalist::Edited(slot, design) = finalist {
+        let Some(findings) = &mut self.findings else { return };
+        match examination.conclude(&finalist, findings, kept) {
+            StageResult::Next(next) => self.stage = Some(SearchStep::Examination(finalist, next)),
+            StageResult::Passed(offer) => self.confirm(finalist, offer),
+            StageResult::Failed => {}
+        }
+    }
+
+    /// Accepts an offer, after its confirmation if it is from a copy.
+    fn confirm(&mut self, finalist: Finalist, mut offer: Offer) {
+        let is_from_copy = self.in_copy().is_some();
+        let Some(copies) = &self.copies else { return };
+        let Some(findings) = &mut self.findings else { return };
+        offer.before = copies.whole.count;
+
+        let (slot, design) = match &finalist {
+            Finalist::Edited(slot, design) if is_from_copy => (*slot, design),
+            _ => return findings.accept(&finalist, offer),
+        };
+        match Confirmation::new(slot, design, &copies.whole, &self.sweeper) {
+            Some(confirmation) => self.stage = Some(SearchStep::Confirmation(finalist, offer, confirmation)),
+            None => self.try_larger_copy(),
+        }
+    }
+
+    fn accept_confirmed(&mut self, finalist: &Finalist, offer: Offer) {
+        if self.is_early()
+            && let Finalist::Edited(slot, design) = finalist
+        {
             self.early.push(EarlyOffer {
                 text: offer.text.clone(),
                 slot: *slot,
                 design: Rc::clone(design),
             });
         }
-        findings.accept(finalist, offer);
+        if let Some(findings) = &mut self.findings {
+            findings.accept(finalist, offer);
+        }
     }
 
-    fn conclude(&mut self, trial: CheckSubject, check: &DesignCheck) {
-        match (trial, &mut self.findings) {
-            (CheckSubject::Copy(copy), _) => match (copy.swept(check), &self.copies) {
-                (Some(copy), Some(copies)) if copies.stands_in(&copy) => self.search_in(Rc::new(copy)),
-                _ => self.try_larger_copy(),
-            },
-            (CheckSubject::Baseline, Some(findings)) if check.state() == CheckState::TooLarge => {
-                findings.exploration = None;
-                findings.finalists.clear();
-            }
-            (CheckSubject::Baseline, Some(findings)) => {
-                findings.baseline = Some(Baseline::of(&findings.original, check))
-            }
-            (CheckSubject::Proposal(_), _) if check.state() == CheckState::Endless => {}
-            (CheckSubject::Proposal(candidate), Some(findings)) => findings.add(candidate.swept(check)),
-            (CheckSubject::Recount(slot, candidate), Some(findings)) => {
-                if let Some(design) = candidate.swept(check).filter(|own| slot.takes(&findings.original, own)) {
-                    findings.finalists.insert(0, Finalist::Edited(slot, Rc::new(design)));
-                }
-            }
-            (CheckSubject::Finalist(finalist, candidate), Some(findings)) => {
-                self.has_held_in_timings = check.has_held_in_all_timings();
-                match findings.judge(&finalist, &candidate, check) {
-                    // A sibling has other steps and promises, and so has the text with a new receiver.
-                    Some(offer)
-                        if candidate.proposal.names().is_empty() || candidate.proposal.has(EditRole::Receiver) =>
-                    {
-                        self.complete(finalist, offer)
-                    }
-                    Some(offer) => {
-                        let comparison = SideBySide::new([&findings.original.candidate, &candidate]);
-                        self.stage = Some(SearchStep::Comparison(finalist, offer, comparison));
-                    }
-                    None => {}
-                }
-            }
-            (_, None) => {}
-        }
-        self.is_cut |= check.state() == CheckState::TooLarge;
+    /// True if offers are confirmed only at first visits.
+    fn is_early(&self) -> bool {
+        self.sweeper.stage == CheckStage::FirstVisits
     }
+}
+
+fn final_remark(findings: &Findings, is_cut: bool) -> Option<OfferRemark> {
+    if findings.original.kinds_to_cure().is_empty() {
+        return None;
+    }
+    let offers = &findings.offers;
+    let has_repair = offers.iter().any(|offer| offer.kind == OfferKind::Repair);
+    if let Some(remark) = remark_on_exactly_once(findings, has_repair) {
+        return Some(remark);
+    }
+    if has_repair {
+        return None;
+    }
+    if is_cut {
+        return Some(OfferRemark::Incomplete);
+    }
+    if offers.is_empty() {
+        return Some(OfferRemark::NothingQualifies(findings.tried_edits.clone()));
+    }
+
+    // "No repair" would contradict the count of an offer that holds.
+    let has_holding = offers
+        .iter()
+        .any(|offer| offer.kind != OfferKind::Choice && offer.holds());
+    (!has_holding).then_some(OfferRemark::NoRepair)
+}
+
+fn remark_on_exactly_once(findings: &Findings, has_repair: bool) -> Option<OfferRemark> {
+    let party = findings.party_of_choice.clone()?;
+    let may_take_key = !takes_no_key(&party);
+
+    // For a failure without any fault it would point away from the cure, unless the party never takes a key.
+    let fails_without_fault = findings.original.candidate.undisturbed.kind().is_some();
+    if fails_without_fault && (has_repair || may_take_key) {
+        return None;
+    }
+    Some(OfferRemark::NoExactlyOnce { party, may_take_key })
 }
