@@ -2,7 +2,7 @@
 //!
 //! Each of the named [`EDITS`] proposes changes of the text. [`OfferSearch`] tries them and their combinations, the smallest first,
 //! then other values of the numbers, and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
-//! `vetoes` drops the edits that do harm, by the `facts` of the compiled program and by runs; `judgement` has the rules for each [`OfferKind`].
+//! `vetoes` drops the edits that do harm, by the `facts` of the compiled program and by runs; `judgement` and `progress` have the rules for each [`OfferKind`].
 //! `regressions` then runs each offer beside the original.
 //! A large design is searched in small `copies`, and each offer gets its `confirmation` in the user's text.
 //!
@@ -11,6 +11,7 @@
 //! A repair must not edit a promise, and no offer may remove the causes of a promise: the promise would then hold trivially.
 
 mod candidate;
+mod caveats;
 mod confirmation;
 mod copies;
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
@@ -26,6 +27,7 @@ mod judgement;
 pub mod moves;
 mod offer;
 mod own_faults;
+mod progress;
 mod rank;
 mod reading;
 mod regressions;

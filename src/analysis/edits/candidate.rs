@@ -318,6 +318,11 @@ impl Swept {
         all.filter(|verdict| !verdict.is_healthy()).inserted()
     }
 
+    /// The number of failing crash points with this verdict.
+    pub fn points_with(&self, verdict: Verdict) -> usize {
+        self.failing.iter().filter(|failing| **failing == verdict).count()
+    }
+
     pub fn worst(&self) -> Verdict {
         self.verdicts().first().copied().unwrap_or(Verdict::Healthy)
     }

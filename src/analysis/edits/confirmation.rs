@@ -68,7 +68,7 @@ impl Confirmation {
         for caveat in &mut offer.remaining {
             match caveat {
                 Caveat::CrashPoints { verdict, points, .. } => {
-                    *points = design.failing.iter().filter(|failing| **failing == *verdict).count();
+                    *points = design.points_with(*verdict);
                 }
                 Caveat::RepeatsInQueue(points) => *points = self.whole.failing.len(),
                 _ => {}

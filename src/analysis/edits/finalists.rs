@@ -1,7 +1,7 @@
 //! Selects the designs that get the thorough check, for each slot in the list of offers.
 
 use super::candidate::{Candidate, Proposal, Swept};
-use super::judgement::is_progress;
+use super::progress::is_progress;
 use super::read;
 use super::table::{EditRole, Editable, Weaker, exactly_once_at, is_once_in_unread_queue, takes_no_key, weakened};
 use super::vetoes;

@@ -9,7 +9,7 @@ use super::offer::{Caveat, Offer, OfferKind};
 use super::rank::{OfferRank, rank};
 use super::table::inbox::{is_message_id, stored_field};
 use super::table::{EditRole, REPEATING, Weaker, takes_no_key};
-use super::{LineChange, facts, judgement, vetoes};
+use super::{LineChange, caveats, facts, judgement, progress, vetoes};
 use crate::analysis::search::{Assumption, CheckState, CrashOutcomes, DesignCheck, PointCount};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
@@ -288,7 +288,7 @@ impl Findings {
     fn qualifies(&self, place: OfferSlot, design: &Swept, offered: &Candidate, check: &DesignCheck) -> bool {
         let is_partial = place == OfferSlot::PartialFix && !design.proposal().has(EditRole::Receiver);
         let is_good = match is_partial {
-            true => judgement::is_progress_in_variations(&self.original, design, check),
+            true => progress::is_progress_in_variations(&self.original, design, check),
             false => holds(offered, check),
         };
         let is_lucky = design.is_no_known_cure(&self.original) && judgement::keeps_failure(&self.original, check);
@@ -339,7 +339,7 @@ impl Findings {
             _ => OfferKind::Repair,
         };
         let failures = self.baseline.as_ref().map_or(&[][..], |own| &own.failures);
-        offer.remaining = judgement::caveats(&self.original, failures, design, check);
+        offer.remaining = caveats::all(&self.original, failures, design, check);
         offer.remaining.extend(
             offered
                 .parties_in_transaction

@@ -7,7 +7,7 @@ use crate::base::limits::REPAIR_EVENTS;
 use crate::engine::simulation::{self, Trace};
 use crate::language::edit;
 use crate::language::outline::Outline;
-use crate::model::program::{Fault, FaultKind, FaultLocation, MissingSite, Point, Scenario};
+use crate::model::program::{Fault, FaultKind, FaultLocation, FindingKind, MissingSite, Point, Scenario};
 use std::rc::Rc;
 
 /// Limit of events of a run with the faults of the text.
@@ -58,6 +58,11 @@ impl OwnRun {
             self.assessment.verdict.is_healthy() && self.assessment.counts.iter().all(|count| causes(count) == 0);
         let mut later = points(undisturbed).skip_while(|point| *point != crashed);
         later.find(|point| is_idle && point.step.service == crashed.step.service && &*point.step.step == "commit")
+    }
+
+    /// The worst kind of its findings.
+    pub fn failure(&self) -> Option<FindingKind> {
+        self.assessment.verdict.kind()
     }
 
     pub fn missed(&self) -> Option<usize> {
