@@ -15,6 +15,7 @@ mod flow;
 mod key;
 mod observed;
 mod state;
+mod sums;
 mod trial;
 mod written;
 
@@ -25,7 +26,7 @@ use crate::base::limits::UNDISTURBED_EVENTS;
 use crate::engine::simulation::{World, end_of};
 use crate::model::expression::{Expr, Operator};
 use crate::model::program::{EFFECT, EffectCount, OWN, Program, Promise, PromiseKind, Relation, RowSet, Scenario};
-pub(crate) use answers::DoubtAnswers;
+pub(crate) use answers::{DoubtAnswers, with_kept_promise};
 pub(crate) use catching::CatchingSearch;
 pub use correction::{BrokenPromise, broken_without_fault};
 use flow::Flow;

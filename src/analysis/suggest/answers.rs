@@ -5,29 +5,38 @@ use super::flow::Flow;
 use crate::analysis::search::{Comparison, Doubt, events_with_fault};
 use crate::analysis::verdict::judge;
 use crate::base::limits::UNDISTURBED_EVENTS;
+use crate::base::sorting::SharedSort;
 use crate::engine::simulation::{Trace, World, end_of, run};
 use crate::language::{edit, parse_if_valid};
-use crate::model::program::{Fault, RESTART_DEFAULT, Scenario};
+use crate::model::program::{Fault, RESTART_DEFAULT, Scenario, Service, Side, TriggerKind};
 use std::rc::Rc;
 
-/// Crashes at which a promise is tried. The first ones keep an input out, which a good promise survives.
-const CRASHES_MAX: usize = 4;
+/// Events of the runs with a crash in which a promise is tried, in all.
+const CRASH_EVENTS_MAX: usize = 5_000;
+/// Number of these runs, however long they are.
+const CRASHES_MIN: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DoubtAnswers {
     /// `allow differences in db.inbox.count`.
     pub allowance: String,
-    /// It holds in the doubt's text without its fault, and fails with it. `None` if no such promise is known.
+    /// It fails in the run of the doubt. It holds without that fault, also if a crash keeps inputs out. `None` if no such promise is known.
     pub promise: Option<String>,
+    /// A promise that marks the harm in the run of the doubt. It may need all inputs, and is then no advice.
+    promise_of_run: Option<String>,
 }
 
 impl DoubtAnswers {
     /// `None` for a doubt that is not about a difference.
     pub fn of(doubt: &Doubt) -> Option<DoubtAnswers> {
         doubt.differences.first()?;
+        let found = forbidding_promise(doubt);
         Some(DoubtAnswers {
             allowance: format!("allow differences in {}", doubt.subject),
-            promise: forbidding_promise(doubt),
+            promise_of_run: found.as_ref().map(|promise| promise.line.clone()),
+            promise: found
+                .filter(|promise| promise.survives_crashes)
+                .map(|promise| promise.line),
         })
     }
 
@@ -38,14 +47,29 @@ impl DoubtAnswers {
 
     /// The run that a doubt opens. Without a crash, the check of that text would take the difference for the usual end, so it gets the promise.
     pub fn shown_run(answers: Option<&DoubtAnswers>, doubt: &Doubt) -> Option<String> {
-        let forbidden = answers
-            .filter(|_| doubt.is_without_crash())
-            .and_then(|answers| answers.forbidden_run(doubt));
-        forbidden.or_else(|| doubt.text.clone())
+        let text = doubt.text.as_ref()?;
+        match answers.and_then(|answers| answers.promise_of_run.as_ref()) {
+            Some(promise) if doubt.is_without_crash() => Some(edit::insert_promise(text, promise)),
+            _ => Some(text.clone()),
+        }
     }
 }
 
-fn forbidding_promise(doubt: &Doubt) -> Option<String> {
+/// Adds a promise to a text. `None` if the run without faults breaks it.
+pub(crate) fn with_kept_promise(text: &str, promise: &str) -> Option<String> {
+    let promised = edit::insert_promise(text, promise);
+    let scenario = parse_if_valid(&promised)?;
+    let (end, _) = end_of(&scenario.program, &[], UNDISTURBED_EVENTS);
+    judge(&scenario, &end).is_empty().then_some(promised)
+}
+
+struct ForbiddingPromise {
+    line: String,
+    /// It holds after the crashes that make no difference.
+    survives_crashes: bool,
+}
+
+fn forbidding_promise(doubt: &Doubt) -> Option<ForbiddingPromise> {
     let text = doubt.text.as_ref()?;
     let scenario = Rc::new(parse_if_valid(text)?);
     let program = &scenario.program;
@@ -72,28 +96,53 @@ fn forbidding_promise(doubt: &Doubt) -> Option<String> {
         }
         // The sentences below a promise would make it several lines.
         let line = candidate.text.lines().next()?.to_owned();
-        if sound.iter().all(holds) {
-            return Some(line);
+        let promise = ForbiddingPromise {
+            line,
+            survives_crashes: sound.iter().all(holds),
+        };
+        if promise.survives_crashes {
+            return Some(promise);
         }
-        fallback.get_or_insert(line);
+        fallback.get_or_insert(promise);
     }
     fallback
 }
 
-/// Ends after crashes that make no difference.
+/// Ends after crashes that make no difference and break no promise.
 fn sound_ends(scenario: &Rc<Scenario>, trace: Trace) -> Vec<World> {
     let events_max = events_with_fault(trace.last.event_count());
     let comparison = Comparison::new(scenario, trace, events_max);
     let trace = comparison.trace();
-    let first = trace.crash_points.first().map(|point| point.instance);
-    let of_inputs = trace
-        .crash_points
-        .iter()
-        .filter(|point| Some(point.instance) == first)
-        .take(CRASHES_MAX);
-    let crashes = of_inputs.map(|point| Fault::Crash(point.point.clone(), Some(RESTART_DEFAULT)));
-    let harmless = crashes.filter(|crash| comparison.differences(crash).is_empty());
-    harmless
-        .map(|crash| end_of(&scenario.program, &[trace.faults(), &[crash]].concat(), events_max).0)
+
+    let mut ends = Vec::new();
+    for crash in telling_crashes(trace) {
+        let faults = [trace.faults(), std::slice::from_ref(&crash)].concat();
+        let (end, _) = end_of(&scenario.program, &faults, events_max);
+        let differs = comparison.may_differ(&end) && !comparison.differences(&crash).is_empty();
+        if !differs && judge(scenario, &end).is_empty() {
+            ends.push(end);
+        }
+    }
+    ends
+}
+
+/// One crash at each crash point. Of a long run, those that keep an input out are preferred, from every sender.
+fn telling_crashes(trace: &Trace) -> Vec<Fault> {
+    let mut points = Vec::from_iter(&trace.crash_points);
+    points.sort_shared_by_key(|place| {
+        let is_sender = trace.program.service_of(place.instance).is_some_and(has_inputs);
+        (!is_sender, place.point.step.visit, place.point.side != Side::Before)
+    });
+    points.truncate(CRASHES_MIN.max(CRASH_EVENTS_MAX / trace.cost().max(1)));
+    points
+        .into_iter()
+        .map(|place| Fault::Crash(place.point.clone(), Some(RESTART_DEFAULT)))
         .collect()
+}
+
+fn has_inputs(service: &Service) -> bool {
+    service
+        .triggers
+        .iter()
+        .any(|trigger| matches!(trigger.kind, TriggerKind::At { .. }))
 }

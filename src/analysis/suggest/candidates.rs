@@ -3,6 +3,7 @@
 use super::Suggestion;
 use super::flow::Flow;
 use super::key::PairingKey;
+use super::sums::{is_beside, sums};
 use super::written::expr_text;
 use crate::analysis::search::{Change, Difference};
 use crate::analysis::verdict::label::quoted;
@@ -61,6 +62,7 @@ pub(super) fn candidates(
         && is_table
     {
         kinds.extend(agreements(program, end, *relation, usual, *column));
+        kinds.extend(sums(flow, *relation, usual, *column));
         kinds.extend(balances(program, end, *relation, usual, *column).unwrap_or_default());
         kinds.push(limit_of_updates(program, end, *relation));
     }
@@ -149,9 +151,6 @@ fn agreements(program: &Program, end: &World, table: Relation, row: &Row, column
 
 /// The column changes by the same amount for each row of another table, as a stock does with its inbox.
 fn balances(program: &Program, end: &World, relation: Relation, row: &Row, column: usize) -> Option<Vec<String>> {
-    let Relation::Table { database, .. } = relation else {
-        return None;
-    };
     let key = &row.values()[0];
     let initial = end
         .facts(relation)
@@ -182,10 +181,8 @@ fn balances(program: &Program, end: &World, relation: Relation, row: &Row, colum
             row.names()[column]
         ))
     };
-    let is_beside = |other: &Relation| {
-        *other != relation && matches!(other, Relation::Table { database: same, .. } if *same == database)
-    };
-    Some(program.relations().filter(is_beside).filter_map(balance).collect())
+    let others = program.relations().filter(|other| is_beside(*other, relation));
+    Some(others.filter_map(balance).collect())
 }
 
 /// For a value that no promise can spell, such as a time.
