@@ -1,4 +1,4 @@
-//! Offers changes for a design that breaks a promise.
+//! Offers changes for a design that breaks a promise, or has a doubt (`doubted_places`).
 //!
 //! Each of the named [`EDITS`] proposes changes of the text. [`OfferSearch`] tries them and their combinations, the smallest first,
 //! then other values of the numbers, and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
@@ -14,6 +14,7 @@ mod candidate;
 mod caveats;
 mod confirmation;
 mod copies;
+mod doubted_places;
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) mod early_search;
 mod edited_services;

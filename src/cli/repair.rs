@@ -6,7 +6,7 @@ use super::source::ScenarioArgument;
 use super::terminal::{ADDED, REMOVED, STRONG, painted, print_note};
 use super::{CliError, faults, output, progress, status};
 use crate::analysis::edits::{DiffLine, LineChange, Offer, OfferSearch};
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, PointCount, spelling_notes};
+use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, KeptChecks, PointCount, spelling_notes};
 use crate::analysis::verdict::{Verdict, assess};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::texts::Language;
@@ -48,13 +48,14 @@ impl RepairCommand {
         let (text, scenario) = self.scenario.load()?;
         let scenario = Rc::new(scenario);
         let (check, search) = progress::during("Searching for repairs", |_| {
-            let mut search = OfferSearch::new(&text, &scenario);
-            while !search.advance(u64::MAX) {}
             let options = CheckOptions::with_own_run(&faults(&scenario));
-            (
-                DesignCheck::of(&text, &scenario, options, CheckLimits::QUICK).finish(),
-                search,
-            )
+            let check = DesignCheck::of(&text, &scenario, options, CheckLimits::QUICK).finish();
+            let mut search = match has_doubt_with_run(&check) && !lacks_promise(&scenario) {
+                true => OfferSearch::for_doubts(&text, &scenario, &KeptChecks::new(CheckLimits::QUICK)),
+                false => OfferSearch::new(&text, &scenario),
+            };
+            while !search.advance(u64::MAX) {}
+            (check, search)
         });
         if let Some(number) = self.text {
             return self.print_text(out, search.offers(), number);
@@ -95,6 +96,15 @@ pub(super) fn print_summary(out: &mut impl Write, lead: &str, offer: &Offer) -> 
     writeln!(out, "{lead}{}", painted(STRONG, heading(offer)))?;
     let mut sentences = [offer.sentence(LANGUAGE)].into_iter().chain(offer.caveats(LANGUAGE));
     sentences.try_for_each(|sentence| writeln!(out, "{:width$}{sentence}", "", width = lead.len().max(4)))
+}
+
+fn has_doubt_with_run(check: &DesignCheck) -> bool {
+    check.doubts().iter().any(|doubt| doubt.text.is_some())
+}
+
+/// No change of the design can make such a text healthy.
+fn lacks_promise(scenario: &Scenario) -> bool {
+    own_verdict(scenario) == Verdict::NothingPromised
 }
 
 /// The verdict with the fault lines of the text.
@@ -156,10 +166,16 @@ fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search:
     writeln!(out, "{}: {state}", scenario.id)?;
     let result = check.result();
     doubts::print(out, &DoubtReport::all(&result.doubts, LANGUAGE))?;
-    if !result.doubts.is_empty() && search.offers().is_empty() {
+    if has_doubt_with_run(check) && lacks_promise(scenario) {
         writeln!(
             out,
-            "A repair needs a run that breaks a promise: `crashpoint repair 'LINK'` takes the link of a doubt. If that finds nothing to repair, first add the promise that forbids the difference."
+            "A repair needs a promise. Add one first; `crashpoint run` suggests some."
+        )?;
+    }
+    if search.offers().is_empty() && result.doubts.iter().any(|doubt| doubt.kind == "long-restart") {
+        writeln!(
+            out,
+            "`crashpoint repair 'LINK'` with the link of that run also tries limits that outlast the restart."
         )?;
     }
     for sentence in result

@@ -2,6 +2,7 @@
 
 mod costs;
 mod cures;
+mod doubted;
 mod harms;
 mod kinds;
 mod patches;

@@ -1,5 +1,6 @@
 //! The original text or an edited one, with what its runs show.
 
+use super::doubted_places::DoubtedPlaces;
 use super::facts::shares_transaction;
 use super::own_faults::OwnRun;
 use super::settings::{ChangedSetting, NUMBER};
@@ -61,6 +62,8 @@ pub(super) struct Candidate {
     copy: Option<Rc<SmallCopy>>,
     /// Limit of its runs without a crash, and of those of its edits.
     events_max: u32,
+    /// The original keeps its promises, and the search is for the end of its doubts.
+    pub counts_doubts: bool,
     pub run: OwnRun,
     /// The verdict without any fault.
     pub undisturbed: Verdict,
@@ -94,6 +97,8 @@ pub(super) struct Swept {
     pub weak_services: BTreeSet<Name>,
     /// The promises of the worst findings.
     pub broken: BTreeSet<usize>,
+    /// Empty unless the candidate counts doubts.
+    pub doubted: DoubtedPlaces,
 }
 
 impl Proposal {
@@ -178,6 +183,7 @@ impl Candidate {
         let trace = simulation::run(&run.scenario.program, &[], REPAIR_EVENTS);
         let mut candidate = Candidate::new(self.proposal.clone(), run, &trace, REPAIR_EVENTS);
         candidate.copy = Some(Rc::new(copy.clone()));
+        candidate.counts_doubts = self.counts_doubts;
         (candidate.undisturbed == self.undisturbed).then_some(candidate)
     }
 
@@ -203,6 +209,7 @@ impl Candidate {
 
         let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace, original.events_max);
         candidate.copy.clone_from(&original.copy);
+        candidate.counts_doubts = original.counts_doubts;
         let (before, now) = (&original.side_effects, &candidate.side_effects);
         let spanned = now.spanned.iter().filter(|party| !before.spanned.contains(party));
         candidate.parties_in_transaction = spanned.cloned().inserted();
@@ -228,6 +235,7 @@ impl Candidate {
             parties_in_transaction: BTreeSet::new(),
             slow_lock: None,
             copy: None,
+            counts_doubts: false,
             events_max,
             undisturbed: assessment.verdict,
             proposal,
@@ -263,6 +271,23 @@ impl Candidate {
         DesignCheck::with_options(&self.run.scenario, options, LIMITS)
     }
 
+    /// The check that also finds its doubts, if they count.
+    pub fn check_with_doubts(&self) -> Option<DesignCheck> {
+        self.counts_doubts
+            .then(|| DesignCheck::of(&self.run.text, &self.run.scenario, self.options(), LIMITS))
+    }
+
+    /// `None` if a limit has left it open whether a doubt is gone.
+    fn doubted_places(&self, check: &DesignCheck) -> Option<DoubtedPlaces> {
+        if !self.counts_doubts {
+            return Some(DoubtedPlaces::default());
+        }
+        let result = check.result();
+        let is_original = self.proposal.edits.is_empty();
+        let is_known = is_original || result.unfinished.is_none() || result.rests_on_copy;
+        is_known.then(|| DoubtedPlaces::of(&result.doubts))
+    }
+
     fn options(&self) -> CheckOptions {
         CheckOptions::with_own_run(&faults(&self.run.scenario))
     }
@@ -291,6 +316,7 @@ impl Candidate {
             weak_services: weak.map(|swept| swept.point.step.service.clone()).inserted(),
             failing: verdicts.filter(|verdict| !verdict.is_healthy()).collect(),
             broken: findings.map(|finding| finding.promise).inserted(),
+            doubted: self.doubted_places(check)?,
             candidate: self,
         })
     }
@@ -333,6 +359,10 @@ impl Swept {
 
     /// The kinds of failure that edits are chosen for. Endless repetition without a finding counts as duplicate and blocked.
     pub fn kinds_to_cure(&self) -> Vec<FindingKind> {
+        // A difference has no kind.
+        if !self.doubted.is_empty() {
+            return FindingKind::ALL.to_vec();
+        }
         let repeats = |note: &Note| matches!(note, Note::Repeats(repetition) if repetition.is_same_work());
         match self.kinds() {
             kinds if kinds.is_empty() && self.candidate.run.assessment.notes.iter().any(repeats) => {
@@ -363,13 +393,16 @@ impl Swept {
             && part.weak_services.is_subset(&self.weak_services)
     }
 
-    /// True if both have the same kinds of findings at the same lines.
+    /// True if both have the same kinds of findings at the same lines, and the same doubts.
     pub fn fails_like(&self, other: &Swept) -> bool {
-        self.without_crash == other.without_crash && self.weak_lines == other.weak_lines && self.broken == other.broken
+        self.without_crash == other.without_crash
+            && self.weak_lines == other.weak_lines
+            && self.broken == other.broken
+            && self.doubted == other.doubted
     }
 
     pub fn holds(&self) -> bool {
-        self.worst().is_healthy()
+        self.worst().is_healthy() && self.doubted.is_empty()
     }
 
     /// True if the effects of all broken promises are messages or calls, not rows.

@@ -65,6 +65,15 @@ enum EarlyStep {
 impl EarlySearch {
     pub fn new(text: &Rc<str>, scenario: &Rc<Scenario>, kept: &KeptChecks) -> EarlySearch {
         let sweeper = Sweeper::sharing(kept, CheckStage::FirstVisits, text, scenario);
+        EarlySearch::with_sweeper(text, scenario, sweeper)
+    }
+
+    /// For a design with a doubt. Only a whole check shows that it is gone, so no offer is listed early.
+    pub fn for_doubts(text: &Rc<str>, scenario: &Rc<Scenario>, kept: &KeptChecks) -> EarlySearch {
+        EarlySearch::with_sweeper(text, scenario, Sweeper::with_doubts(kept, text, scenario))
+    }
+
+    fn with_sweeper(text: &Rc<str>, scenario: &Rc<Scenario>, sweeper: Sweeper) -> EarlySearch {
         EarlySearch {
             text: Rc::clone(text),
             scenario: Rc::clone(scenario),

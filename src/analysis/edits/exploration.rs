@@ -39,6 +39,10 @@ impl Exploration {
         if let Some(proposal) = with_edits.then(|| self.smallest()).flatten() {
             return Some(proposal);
         }
+        // Another number can put a race out of the reach of its trial, and leave it in the design.
+        if original.candidate.counts_doubts {
+            return None;
+        }
         let seen = &self.seen;
         let settings = self.settings.get_or_insert_with(|| {
             let all = settings::all(&original.proposal().text, &original.written()).into_iter();

@@ -157,6 +157,10 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     let mut assuming: Vec<_> = tried.iter().filter(|design| design.holds()).filter(assumes).collect();
     assuming.sort_shared_by_key(|design| (design.candidate.holds_locks_longer(), design.proposal().size));
     add(OfferSlot::AssumingRepair, assuming);
+    // A design that keeps its promises needs no weaker one, and a sibling may have the same doubt.
+    if original.candidate.counts_doubts {
+        return finalists;
+    }
     // To accept losses is no answer to a run that loses its item without a crash, or fails because of a refusal.
     let is_lost = matches!(
         original.candidate.run.assessment.verdict.kind(),

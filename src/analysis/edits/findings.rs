@@ -303,8 +303,9 @@ impl Findings {
             && !vetoes::forbids_offer(self.original.scenario(), design.scenario(), may_skip)
             && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
-            && !judgement::adds_harm(&baseline.failures, check, is_partial && !design.holds())
-            && (self.is_known_trade(place, design) || !judgement::fails_where_original_held(&baseline.survived, check))
+            && !judgement::adds_harm(&baseline.failures, check, is_partial && !design.worst().is_healthy())
+            && (self.is_known_trade(place, design)
+                || !judgement::fails_where_original_held(&self.original, &baseline.survived, check))
             && !judgement::only_outlasts_fault(&self.original, offered)
     }
 

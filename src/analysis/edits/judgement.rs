@@ -13,9 +13,12 @@
 use super::candidate::{Candidate, Swept};
 use super::faults;
 use super::own_faults::assessed;
-use crate::analysis::search::{CheckState, Circumstance, DesignCheck, DesignFailure, FaultFilter};
+use crate::analysis::search::{
+    CheckState, Circumstance, Comparison, DesignCheck, DesignFailure, FaultFilter, events_with_fault,
+};
 use crate::analysis::verdict::Verdict;
 use crate::base::value::Millis;
+use crate::engine::simulation::run;
 use crate::model::program::Fault;
 use crate::model::program::FindingKind::{self, Blocked, Duplicate, Lost, Phantom, Stuck, WrongValue};
 
@@ -64,12 +67,23 @@ pub(super) fn adds_harm(before: &[DesignFailure], check: &DesignCheck, may_repea
 }
 
 /// True if a fault that the original survives, at the same place, now does worse than repeat something.
-pub(super) fn fails_where_original_held(survived: &[Fault], check: &DesignCheck) -> bool {
+pub(super) fn fails_where_original_held(original: &Swept, survived: &[Fault], check: &DesignCheck) -> bool {
     check.by_fault().any(|(fault, verdict)| {
         let is_harm = matches!(verdict.kind(), Some(Phantom | Lost | Stuck | Blocked | WrongValue));
         let never_restarts = fault.restart() == Some(None);
-        is_harm && !never_restarts && survived.contains(fault)
+        is_harm && !never_restarts && survived.contains(fault) && !does_unpromised_harm(fault, &original.candidate)
     })
+}
+
+/// A design with a doubt can keep its promises under a fault, and still end with a wrong value. It has not survived that fault.
+fn does_unpromised_harm(fault: &Fault, original: &Candidate) -> bool {
+    if !original.counts_doubts {
+        return false;
+    }
+    let scenario = &original.run.scenario;
+    let events_max = events_with_fault(original.end.event_count());
+    let comparison = Comparison::new(scenario, run(&scenario.program, &[], events_max), events_max);
+    !comparison.differences(fault).is_empty()
 }
 
 /// True if the failure comes back when the faults of the text last longer, although the edit is no limit that its offer names.

@@ -3,6 +3,8 @@
 //! It removes the worst kind of failure, every failure that needs no crash, or every failure of one service, also with other timings and
 //! a second item. It may bring duplicates in exchange for something worse or for items that stay behind, and no other new kind.
 //! The run with the faults of the text must not get worse, nor keep its failure.
+//!
+//! If the original has only doubts, a partial fix keeps every promise and ends some of them.
 
 use super::candidate::Swept;
 use super::judgement::{variations, worst_with_variations};
@@ -17,6 +19,9 @@ const WORTH_A_DUPLICATE: [FindingKind; 5] = [Phantom, Lost, Stuck, Blocked, Dead
 
 /// True if the design qualifies as a partial fix, judged without the variations.
 pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
+    if original.candidate.counts_doubts {
+        return design.worst().is_healthy() && design.doubted.are_fewer_than(&original.doubted);
+    }
     if is_worse_somewhere(original, design) || !answers_written_failure(original, design) {
         return false;
     }
@@ -26,6 +31,9 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
 
 /// True if the design still qualifies as a partial fix with other timings and a second item.
 pub(super) fn is_progress_in_variations(original: &Swept, design: &Swept, check: &DesignCheck) -> bool {
+    if original.candidate.counts_doubts {
+        return check.holds();
+    }
     if check.state() != CheckState::Done {
         return false;
     }

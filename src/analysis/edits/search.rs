@@ -3,6 +3,7 @@
 use super::candidate::{Candidate, Swept};
 use super::confirmation::Confirmation;
 use super::copies::Copies;
+use super::doubted_places::DoubtedPlaces;
 use super::examination::{OfferExamination, StageResult};
 use super::exploration::Exploration;
 use super::finalists::{Finalist, OfferSlot};
@@ -123,6 +124,12 @@ impl OfferSearch {
             scenario,
             Sweeper::sharing(kept, CheckStage::Sweep, text, scenario),
         )
+    }
+
+    /// The search for a design that keeps its promises, and has a doubt with a run.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn for_doubts(text: &str, scenario: &Rc<Scenario>, kept: &KeptChecks) -> OfferSearch {
+        OfferSearch::with_sweeper(text, scenario, Sweeper::with_doubts(kept, text, scenario))
     }
 
     pub(super) fn with_sweeper(text: &str, scenario: &Rc<Scenario>, sweeper: Sweeper) -> OfferSearch {
@@ -280,7 +287,7 @@ impl OfferSearch {
 
         let candidate = vetoes::admitted(proposal, &findings.original.candidate)?;
         self.examined = candidate.proposal.names();
-        let check = candidate.estimate();
+        let check = candidate.check_with_doubts().unwrap_or_else(|| candidate.estimate());
         Some(SearchStep::Check(CheckSubject::Proposal(candidate), check))
     }
 
@@ -299,7 +306,7 @@ impl OfferSearch {
     fn try_larger_copy(&mut self) {
         let Some(copies) = &mut self.copies else { return };
         if let Some(copy) = copies.next_copy() {
-            let check = copy.check();
+            let check = copy.check_with_doubts().unwrap_or_else(|| copy.check());
             self.stage = Some(SearchStep::Check(CheckSubject::Copy(copy), check));
         } else if copies.whole.is_estimate {
             self.halt = Some(SearchHalt::NoCopy);
@@ -335,8 +342,11 @@ impl OfferSearch {
         }
     }
 
-    fn conclude_original(&mut self, original: Candidate, check: &StagedCheck) {
+    fn conclude_original(&mut self, mut original: Candidate, check: &StagedCheck) {
         let check = check.at(self.sweeper.stage);
+        if self.sweeper.stage == CheckStage::Whole && original.run.failure().is_none() {
+            original.counts_doubts = !DoubtedPlaces::of(&check.doubts()).is_empty();
+        }
         self.copies = original.swept(&check).map(|whole| Copies::new(whole, &check));
         self.is_cut = self.copies.is_none();
         self.try_larger_copy();

@@ -27,17 +27,30 @@ impl Sweeper {
     pub fn sharing(kept: &KeptChecks, stage: CheckStage, text: &str, scenario: &Rc<Scenario>) -> Sweeper {
         let check = kept.of(text, scenario, &faults(scenario));
         let is_endless = check.whole().state() == CheckState::Endless;
-        let is_long = check.whole().partial_sweep().cost > REPAIR_EVENTS as usize;
         let events_max = match check.is_too_large() {
             // Only its first visits will ever be tried.
             true => kept.limits.events_max,
-            false if is_endless || is_long => return Sweeper::PRIVATE,
+            false if is_endless || has_long_run(&check) => return Sweeper::PRIVATE,
             false => REPAIR_EVENTS,
         };
         Sweeper {
             kept: Some(kept.clone()),
             stage,
             events_max,
+        }
+    }
+
+    /// Waits for the doubts of each text, too.
+    pub fn with_doubts(kept: &KeptChecks, text: &str, scenario: &Rc<Scenario>) -> Sweeper {
+        let check = kept.of(text, scenario, &faults(scenario));
+        Sweeper {
+            kept: Some(kept.clone()),
+            stage: CheckStage::Whole,
+            events_max: if has_long_run(&check) {
+                kept.limits.events_max
+            } else {
+                REPAIR_EVENTS
+            },
         }
     }
 
@@ -63,4 +76,8 @@ impl Sweeper {
             None => StagedCheck::new(candidate.whole_check()),
         }
     }
+}
+
+fn has_long_run(check: &StagedCheck) -> bool {
+    check.whole().partial_sweep().cost > REPAIR_EVENTS as usize
 }
