@@ -43,7 +43,7 @@ const JOBS: &[Job] = &[
                 && needs_changes(model)
                 && !model.result.design.is_urgent(&model.session)
         },
-        advance: |model, _| model.result.changes.advance(&model.session),
+        advance: |model, _| model.result.advance_changes(&model.session),
     },
     // The result card: the first visits of the design's crash points, advice, other designs.
     Job {
@@ -68,7 +68,7 @@ const JOBS: &[Job] = &[
     // The search for repairs, for the panel *Why*.
     Job {
         is_pending: needs_changes,
-        advance: |model, _| model.result.changes.advance(&model.session),
+        advance: |model, _| model.result.advance_changes(&model.session),
     },
     // The runs that a drag in a large system will show.
     Job {

@@ -6,6 +6,7 @@ mod changes;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 mod design;
+mod doubt_run;
 mod null_test;
 mod update;
 pub mod view;

@@ -13,7 +13,7 @@ fn checked(source: &str) -> Model {
 fn one_click_accepts_a_difference_also_for_the_receiver_of_the_link() {
     let mut model = checked(include_str!("../fixtures/doubts/receive-count.crash"));
     let card = view(&model).verdict;
-    let [allow, forbid] = &card.answers[..] else {
+    let [allow, forbid, _fix] = &card.answers[..] else {
         panic!("{card:?}")
     };
     assert_eq!((&*allow.label, card.is_grey), ("That is intended", true));

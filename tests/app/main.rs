@@ -17,6 +17,7 @@ mod actions;
 mod brokers;
 mod comparison;
 mod covering;
+mod doubt_buttons;
 mod doubts;
 mod drafts;
 mod drag;

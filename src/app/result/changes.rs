@@ -1,4 +1,4 @@
-//! Changes that the page offers for a design that fails: repairs, steps, choices and other designs. They are searched in slices, and
+//! Changes that the page offers for a design that fails or has a doubt: repairs, steps, choices and other designs. They are searched in slices, and
 //! only on request: the search would otherwise follow every drag.
 
 use super::design::DesignState;
@@ -98,7 +98,7 @@ impl ChangesState {
         applicable(self.offers(session).get(index)?)
     }
 
-    fn is_of(&self, session: &Session) -> bool {
+    pub(super) fn is_of(&self, session: &Session) -> bool {
         let text = self.text.as_ref();
         text.is_some_and(|text| Rc::ptr_eq(text, &session.loaded.text))
     }
@@ -114,19 +114,19 @@ impl ChangesState {
         self.current(session).is_none() && challenges::find(crate::app::core::presets::origin(&session.text)).is_none()
     }
 
-    /// Computes one slice.
-    pub fn advance(&mut self, session: &Session) {
-        let loaded = &session.loaded;
-        let Some(search) = self.search.clone().filter(|_| self.is_of(session)) else {
-            let scenario = loaded.current_scenario();
-            *self = ChangesState {
-                text: Some(loaded.text.clone()),
-                search: Some(Sliced::new(EarlySearch::new(&loaded.text, &scenario, &session.checks))),
-                settled: Vec::new(),
-                found: None,
-            };
-            return;
+    /// Begins the search for the open text.
+    pub(super) fn begin(&mut self, search: EarlySearch, session: &Session) {
+        *self = ChangesState {
+            text: Some(session.loaded.text.clone()),
+            search: Some(Sliced::new(search)),
+            settled: Vec::new(),
+            found: None,
         };
+    }
+
+    /// Computes one slice.
+    pub(super) fn advance(&mut self) {
+        let Some(search) = self.search.clone() else { return };
         let mut search = search.borrow_mut();
         let is_over = search.advance(SLICE);
         self.settled.clone_from(&search.list);

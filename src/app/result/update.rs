@@ -4,6 +4,9 @@ use super::advice::{AdviceAction, AdviceState};
 use super::alternatives::AlternativesState;
 use super::changes::{ChangesState, ChangesView, DIALOG};
 use super::design::{DesignState, is_broken};
+use super::doubt_run::DoubtRun;
+use crate::analysis::edits::early_search::EarlySearch;
+use crate::analysis::search::Doubt;
 use crate::analysis::suggest::DoubtAnswers;
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::line_difference::lines_missing_in;
@@ -24,6 +27,8 @@ pub struct ResultState {
     pub design: DesignState,
     /// The text after the last accepted offer, and its new lines.
     changed: (Rc<str>, Vec<u32>),
+    /// The last one that was opened.
+    doubt_run: Option<DoubtRun>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,6 +50,7 @@ impl Default for ResultState {
             changes: ChangesState::default(),
             design: DesignState::default(),
             changed: Default::default(),
+            doubt_run: None,
         }
     }
 }
@@ -75,12 +81,45 @@ impl ResultState {
     }
 
     /// True while changes are to be searched: the reader has asked for them or for *Why*, and the run is broken, or is healthy and its
-    /// design fails elsewhere.
+    /// design fails elsewhere or has a doubt.
     pub fn needs_changes(&self, session: &Session) -> bool {
-        let run = session.loaded.run.verdict();
-        let fails = || is_broken(run) || run.is_healthy() && self.design.fails(session);
         let is_asked = session.overlay == Some(DIALOG) || session.tab == super::TAB;
-        is_asked && self.changes.is_pending(session) && fails()
+        if !is_asked || !self.changes.is_pending(session) {
+            return false;
+        }
+        let run = session.loaded.run.verdict();
+        is_broken(run) || run.is_healthy() && self.design.fails(session) || self.has_doubt_to_fix(session)
+    }
+
+    /// True if the run on show is healthy, and that of a doubt shows harm.
+    pub(super) fn has_doubt_to_fix(&self, session: &Session) -> bool {
+        session.loaded.run.verdict().is_healthy()
+            && self.design.doubts(session).iter().any(|doubt| doubt.text.is_some())
+    }
+
+    /// Computes one slice of the search for changes.
+    pub fn advance_changes(&mut self, session: &Session) {
+        match self.changes.is_of(session) {
+            true => self.changes.advance(),
+            false => self.changes.begin(self.new_search(session), session),
+        }
+    }
+
+    fn new_search(&self, session: &Session) -> EarlySearch {
+        if let Some(run) = self.open_doubt_run(session)
+            && let Some(scenario) = run.source_scenario()
+        {
+            return EarlySearch::for_doubts(&run.source, &scenario, &session.checks);
+        }
+        let (text, scenario) = (&session.loaded.text, session.loaded.current_scenario());
+        match self.has_doubt_to_fix(session) {
+            true => EarlySearch::for_doubts(text, &scenario, &session.checks),
+            false => EarlySearch::new(text, &scenario, &session.checks),
+        }
+    }
+
+    fn open_doubt_run(&self, session: &Session) -> Option<&DoubtRun> {
+        self.doubt_run.as_ref().filter(|run| run.text == session.text)
     }
 
     pub fn changes_view(&self, session: &Session) -> ChangesView {
@@ -159,15 +198,33 @@ pub fn update(state: &mut ResultState, message: ResultMessage, session: &Session
 fn answer_doubt(state: &mut ResultState, action: AdviceAction, index: usize, session: &Session) -> Option<Command> {
     let doubt = state.design.doubts(session).into_iter().nth(index)?;
     let answers = state.design.answers(index, session);
-    let text: Rc<str> = match action {
-        AdviceAction::AllowDifference(_) => edit::insert_promise(&session.text, &answers?.allowance),
-        AdviceAction::ForbidDifference(_) => answers?.forbidden_run(&doubt)?,
+    let text = match action {
+        AdviceAction::AllowDifference(_) => edit::insert_promise(&session.text, &answers?.allowance).into(),
+        AdviceAction::ForbidDifference(_) => {
+            let answers = answers?;
+            let run = answers.forbidden_run(&doubt)?.into();
+            remember_source(state, &doubt, &run, answers.promise.as_deref(), session);
+            run
+        }
         _ if doubt.text.is_none() => return Some(Command::ShowProgram),
-        _ => DoubtAnswers::shown_run(answers.as_ref(), &doubt)?,
-    }
-    .into();
+        _ => {
+            let run = DoubtAnswers::shown_run(answers.as_ref(), &doubt)?.into();
+            remember_source(state, &doubt, &run, None, session);
+            run
+        }
+    };
     state.mark_changed(session, &text);
     Some(Command::Edit(text))
+}
+
+fn remember_source(state: &mut ResultState, doubt: &Doubt, run: &Rc<str>, promise: Option<&str>, session: &Session) {
+    let source = match state.open_doubt_run(session) {
+        Some(earlier) => &earlier.source,
+        // Such a crash stays, as after *Show a failure*. A longer limit is offered only for a restart that the text states.
+        None if matches!(doubt.kind, "difference" | "long-restart") => return,
+        None => &session.text,
+    };
+    state.doubt_run = Some(DoubtRun::new(run, source, promise));
 }
 
 fn take_change(state: &mut ResultState, index: usize, session: &Session) -> Vec<Command> {

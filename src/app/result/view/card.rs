@@ -6,7 +6,7 @@ use super::design::{self, DesignView};
 use super::notes::{doubt_answers, doubt_offer, notes};
 use crate::analysis::describe;
 use crate::analysis::journey::ChainLink;
-use crate::analysis::search::CrashHarm;
+use crate::analysis::search::{CrashHarm, Doubt};
 use crate::analysis::story;
 use crate::analysis::verdict::Verdict;
 use crate::app::result::ResultState;
@@ -56,7 +56,7 @@ pub struct VerdictView {
     pub is_grey: bool,
     /// Nothing on the page is green then.
     pub has_doubt: bool,
-    /// "That is intended" and "Forbid it", if the reason is a doubt about a difference.
+    /// "That is intended" and "Forbid it", if the reason is a doubt about a difference; "Fix it", if that doubt has a run.
     pub answers: Vec<OfferView>,
     /// While it is set, what is below the card must not move.
     pub hold: Option<CardHold>,
@@ -169,11 +169,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         _ if verdict.is_healthy() => CardAction::FindWeakSpot,
         Some(offer) => CardAction::Accept(offer.clone()),
         None if state.changes.current(session).is_some() => CardAction::ExplainWithoutRepair,
-        None if is_broken(verdict) && state.changes.is_unknown(session) => CardAction::Accept(OfferView {
-            offer: AdviceAction::ShowChanges,
-            label: texts::fix_it(language).to_owned(),
-            text: String::new(),
-        }),
+        None if is_broken(verdict) && state.changes.is_unknown(session) => CardAction::Accept(fix_it(language)),
         None => CardAction::Explain,
     };
     let is_open = match &outcome {
@@ -210,7 +206,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         outdated,
         is_grey: outdated || draft.is_some() || verdict.is_healthy() && is_unproven,
         has_doubt: !doubts.is_empty(),
-        answers: doubt.map_or_else(Vec::new, |_| doubt_answers(0, state, context)),
+        answers: doubt.map_or_else(Vec::new, |doubt| answers(doubt, state, context)),
         hold: session.is_dragging().then_some(CardHold::Drag),
         draft: draft.map_or_else(String::new, |draft| draft.sentences(language).join(" ")),
     };
@@ -221,6 +217,25 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
             with_harm_first(card, harm, context)
         }
         _ => card,
+    }
+}
+
+/// The buttons behind the sentence of the first doubt.
+fn answers(doubt: &Doubt, state: &ResultState, context: &ViewContext<'_>) -> Vec<OfferView> {
+    let session = context.session;
+    let mut answers = doubt_answers(0, state, context);
+    let has_search = state.changes.is_unknown(session) || state.changes.current(session).is_some();
+    if doubt.text.is_some() && has_search && state.has_doubt_to_fix(session) {
+        answers.push(fix_it(context.language));
+    }
+    answers
+}
+
+fn fix_it(language: Language) -> OfferView {
+    OfferView {
+        offer: AdviceAction::ShowChanges,
+        label: texts::fix_it(language).to_owned(),
+        text: String::new(),
     }
 }
 

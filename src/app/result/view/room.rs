@@ -96,15 +96,15 @@ pub fn room(state: &ResultState, session: &Session) -> CardRoom {
     }
     let (result, doubts) = (&shown.result, state.design.doubts(session));
     if let Some(doubt) = doubts.first() {
-        let answers = match doubt.differences.is_empty() {
-            true => String::new(),
-            false => format!(
-                " {} · {}",
-                texts::allow_difference(language),
-                texts::forbid_difference(language)
-            ),
-        };
-        keep_longer(&mut room.cause, &format!("{}{answers}", doubt.sentence(language)));
+        let mut answers = Vec::new();
+        if !doubt.differences.is_empty() {
+            answers.extend([texts::allow_difference(language), texts::forbid_difference(language)]);
+        }
+        if doubt.text.is_some() {
+            answers.push(texts::fix_it(language));
+        }
+        let cause = format!("{} {}", doubt.sentence(language), answers.join(" · "));
+        keep_longer(&mut room.cause, cause.trim_end());
         room.warning = texts::but_doubts(language, &doubts.len());
     }
     let failing = result
