@@ -5,14 +5,15 @@ use super::flow::Flow;
 use crate::analysis::search::{Comparison, Doubt, events_with_fault};
 use crate::analysis::verdict::judge;
 use crate::base::limits::UNDISTURBED_EVENTS;
+use crate::base::meter::WorkMeter;
 use crate::base::sorting::SharedSort;
 use crate::engine::simulation::{Trace, World, end_of, run};
 use crate::language::{edit, parse_if_valid};
 use crate::model::program::{Fault, RESTART_DEFAULT, Scenario, Service, Side, TriggerKind};
 use std::rc::Rc;
 
-/// Events of the runs with a crash in which a promise is tried, in all.
-const CRASH_EVENTS_MAX: usize = 5_000;
+/// Work of the runs with a crash in which a promise is tried. The page makes them without a pause.
+const CRASH_WORK_MAX: u64 = 16_000;
 /// Number of these runs, however long they are.
 const CRASHES_MIN: usize = 4;
 
@@ -115,7 +116,11 @@ fn sound_ends(scenario: &Rc<Scenario>, trace: Trace) -> Vec<World> {
     let trace = comparison.trace();
 
     let mut ends = Vec::new();
-    for crash in telling_crashes(trace) {
+    let meter = WorkMeter::start();
+    for (tried, crash) in telling_crashes(trace).into_iter().enumerate() {
+        if tried >= CRASHES_MIN && meter.spent() > CRASH_WORK_MAX {
+            break;
+        }
         let faults = [trace.faults(), std::slice::from_ref(&crash)].concat();
         let (end, _) = end_of(&scenario.program, &faults, events_max);
         let differs = comparison.may_differ(&end) && !comparison.differences(&crash).is_empty();
@@ -126,14 +131,13 @@ fn sound_ends(scenario: &Rc<Scenario>, trace: Trace) -> Vec<World> {
     ends
 }
 
-/// One crash at each crash point. Of a long run, those that keep an input out are preferred, from every sender.
+/// One crash at each crash point. Those that keep out a sender's first input come first.
 fn telling_crashes(trace: &Trace) -> Vec<Fault> {
     let mut points = Vec::from_iter(&trace.crash_points);
     points.sort_shared_by_key(|place| {
         let is_sender = trace.program.service_of(place.instance).is_some_and(has_inputs);
         (!is_sender, place.point.step.visit, place.point.side != Side::Before)
     });
-    points.truncate(CRASHES_MIN.max(CRASH_EVENTS_MAX / trace.cost().max(1)));
     points
         .into_iter()
         .map(|place| Fault::Crash(place.point.clone(), Some(RESTART_DEFAULT)))
