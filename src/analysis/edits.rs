@@ -1,8 +1,8 @@
-//! Offers changes for a design that breaks a promise.
+//! Offers changes for a design that breaks a promise, or has a doubt (`doubted_places`).
 //!
 //! Each of the named [`EDITS`] proposes changes of the text. [`OfferSearch`] tries them and their combinations, the smallest first,
 //! then other values of the numbers, and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
-//! `vetoes` drops the edits that do harm, by the `facts` of the compiled program and by runs; `judgement` has the rules for each [`OfferKind`].
+//! `vetoes` drops the edits that do harm, by the `facts` of the compiled program and by runs; `judgement` and `progress` have the rules for each [`OfferKind`].
 //! `regressions` then runs each offer beside the original.
 //! An edit asks these facts about the lines of an `editable` text, and follows its `passes` through `try` and methods.
 //! A large design is searched in small `copies`, and each offer gets its `confirmation` in the user's text.
@@ -13,13 +13,16 @@
 
 mod borders;
 mod candidate;
+mod caveats;
 mod confirmation;
 mod consumer;
 mod copies;
+mod doubted_places;
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) mod early_search;
 mod editable;
 mod edited_services;
+mod examination;
 mod exploration;
 mod facts;
 mod fault_places;
@@ -33,6 +36,7 @@ pub mod moves;
 mod offer;
 mod own_faults;
 mod passes;
+mod progress;
 mod rank;
 mod reading;
 mod regressions;

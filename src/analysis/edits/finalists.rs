@@ -2,8 +2,8 @@
 
 use super::candidate::{Candidate, Proposal, Swept};
 use super::editable::Editable;
-use super::judgement::is_progress;
 use super::keys::takes_no_key;
+use super::progress::is_progress;
 use super::read;
 use super::table::{EditRole, Weaker, exactly_once_at, is_once_in_unread_queue, weakened};
 use super::vetoes;
@@ -88,6 +88,15 @@ impl Finalist {
         }
     }
 
+    /// The names of its edits, or that of its choice.
+    pub fn names(&self) -> Vec<&'static str> {
+        match self {
+            Finalist::Edited(OfferSlot::Choice(weaker), _) => vec![weaker.name()],
+            Finalist::Edited(_, design) => design.proposal().names(),
+            Finalist::Sibling(_) => Vec::new(),
+        }
+    }
+
     /// The text that would be offered, and its check.
     pub fn start(&self, original: &Swept) -> Option<(Candidate, DesignCheck)> {
         let (place, design) = match self {
@@ -150,6 +159,10 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     let mut assuming: Vec<_> = tried.iter().filter(|design| design.holds()).filter(assumes).collect();
     assuming.sort_shared_by_key(|design| (design.candidate.holds_locks_longer(), design.proposal().size));
     add(OfferSlot::AssumingRepair, assuming);
+    // A design that keeps its promises needs no weaker one, and a sibling may have the same doubt.
+    if original.candidate.counts_doubts {
+        return finalists;
+    }
     // To accept losses is no answer to a run that loses its item without a crash, or fails because of a refusal.
     let is_lost = matches!(
         original.candidate.run.assessment.verdict.kind(),

@@ -1,6 +1,6 @@
 //! The results of a search so far: the designs that were tried, and the offers among them.
 
-use super::candidate::{Candidate, Swept};
+use super::candidate::{Candidate, Proposal, Swept};
 use super::edited_services::EditedServices;
 use super::exploration::{Exploration, is_promising};
 use super::finalists::{self, Finalist, OfferSlot};
@@ -11,8 +11,8 @@ use super::message_ids::is_message_id;
 use super::offer::{Caveat, Offer, OfferKind};
 use super::rank::{OfferRank, rank};
 use super::table::{EditRole, REPEATING, Weaker};
-use super::{LineChange, facts, judgement, vetoes};
-use crate::analysis::search::{Assumption, CrashOutcomes, DesignCheck, PointCount};
+use super::{LineChange, caveats, facts, judgement, progress, vetoes};
+use crate::analysis::search::{Assumption, CheckState, CrashOutcomes, DesignCheck, PointCount};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
@@ -54,9 +54,43 @@ impl Findings {
         }
     }
 
+    /// True if nothing is left to try.
+    pub fn is_complete(&self) -> bool {
+        self.exploration.is_none() && self.finalists.is_empty()
+    }
+
+    pub fn note_tried_edits(&mut self, proposal: &Proposal) {
+        for name in proposal.names() {
+            if !self.tried_edits.contains(&name) {
+                self.tried_edits.push(name);
+            }
+        }
+    }
+
+    /// A check that was cut ends the search, since no finalist can be judged without it.
+    pub fn set_baseline(&mut self, check: &DesignCheck) {
+        if check.state() == CheckState::TooLarge {
+            self.exploration = None;
+            self.finalists.clear();
+            return;
+        }
+        self.baseline = Some(Baseline::of(&self.original, check));
+    }
+
+    /// Makes a design the next finalist, if its exact count still qualifies it.
+    pub fn add_recounted(&mut self, slot: OfferSlot, candidate: Candidate, check: &DesignCheck) {
+        let Some(design) = candidate.swept(check) else { return };
+        if slot.takes(&self.original, &design) {
+            self.finalists.insert(0, Finalist::Edited(slot, Rc::new(design)));
+        }
+    }
+
     /// Records the result of a proposal. An `OwnRepair` ends the exploration, so a candidate for it becomes a finalist at once.
-    pub fn add(&mut self, design: Option<Swept>) {
-        let (Some(design), Some(exploration)) = (design.map(Rc::new), &mut self.exploration) else {
+    pub fn add(&mut self, candidate: Candidate, check: &DesignCheck) {
+        if check.state() == CheckState::Endless {
+            return;
+        }
+        let (Some(design), Some(exploration)) = (candidate.swept(check).map(Rc::new), &mut self.exploration) else {
             return;
         };
         let is_plain = design.proposal().setting.is_none() && !design.candidate.holds_locks_longer();
@@ -256,7 +290,7 @@ impl Findings {
     fn qualifies(&self, place: OfferSlot, design: &Swept, offered: &Candidate, check: &DesignCheck) -> bool {
         let is_partial = place == OfferSlot::PartialFix && !design.proposal().has(EditRole::Receiver);
         let is_good = match is_partial {
-            true => judgement::is_progress_in_variations(&self.original, design, check),
+            true => progress::is_progress_in_variations(&self.original, design, check),
             false => holds(offered, check),
         };
         let is_lucky = design.is_no_known_cure(&self.original) && judgement::keeps_failure(&self.original, check);
@@ -271,8 +305,9 @@ impl Findings {
             && !vetoes::forbids_offer(self.original.scenario(), design.scenario(), may_skip)
             && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
-            && !judgement::adds_harm(&baseline.failures, check, is_partial && !design.holds())
-            && (self.is_known_trade(place, design) || !judgement::fails_where_original_held(&baseline.survived, check))
+            && !judgement::adds_harm(&baseline.failures, check, is_partial && !design.worst().is_healthy())
+            && (self.is_known_trade(place, design)
+                || !judgement::fails_where_original_held(&self.original, &baseline.survived, check))
             && !judgement::only_outlasts_fault(&self.original, offered)
     }
 
@@ -307,7 +342,7 @@ impl Findings {
             _ => OfferKind::Repair,
         };
         let failures = self.baseline.as_ref().map_or(&[][..], |own| &own.failures);
-        offer.remaining = judgement::caveats(&self.original, failures, design, check);
+        offer.remaining = caveats::all(&self.original, failures, design, check);
         offer.remaining.extend(
             offered
                 .parties_in_transaction
