@@ -9,7 +9,7 @@
 //! ui            widgets, and all calls of the browser
 //! ```
 //!
-//! Imports point down only, and no feature imports another (`tests/layering`). A feature is one folder: its state, messages,
+//! Imports point down only, and no feature imports another (`tests/project/layering`). A feature is one folder: its state, messages,
 //! `update`, view, components and style. Everything but `ui` and the components works without a browser.
 //!
 //! The scripts that load this application are in `page/` at the top of the repository. `cli::site` writes the plain pages beside it.

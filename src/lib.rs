@@ -60,7 +60,7 @@
 //!
 //! ## Map
 //!
-//! The code has ten rooms. Each imports only from lower levels, and no files import each other; `tests/layering` checks both. The
+//! The code has ten rooms. Each imports only from lower levels, and no files import each other; `tests/project/layering` checks both. The
 //! file of a room lists its modules. Paths on this page are relative to `src`.
 //!
 //! | level | room | job |

@@ -3,62 +3,18 @@
 #![forbid(unsafe_code)]
 
 mod support;
-
-mod advice;
-mod assessment;
-mod bound;
-mod broker;
-mod brokers;
-mod causes;
-mod check;
-mod cli;
-mod client;
-mod completion;
-mod connections;
-mod costs;
-mod design_number;
-mod editors;
-mod everyday_code;
-mod fuzzing;
-mod generated;
-mod golden;
-mod green;
-mod import;
-mod input;
-mod install;
-mod isolation;
-mod layering;
-mod lessons;
-mod library;
-mod limits;
-mod links;
-mod links_v2;
-mod manual;
-mod offers;
-mod open;
-mod orders;
-mod outages;
-mod partitions;
-mod picture;
-mod products;
-mod promises;
-mod public_reports;
-mod questions;
-mod reply_timeouts;
-mod scenarios;
-mod search;
-mod share;
-mod shutdown;
-mod simulation;
-mod site;
-mod sql;
-mod stuck_or_blocked;
-mod styles;
-mod suggestions;
-mod switches;
+#[path = "support/texts.rs"]
 mod texts;
-mod values;
-mod verdict;
+
+mod analysis;
+mod catalog;
+mod cli;
+mod engine;
+mod export;
+mod generated;
+mod import;
+mod language;
+mod project;
 
 /// The root of the checkout, for the modules that `tests/external` shares.
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");

@@ -65,7 +65,7 @@ fn a_moved_crash_and_a_pasted_scenario_are_no_change_of_the_design() {
     assert!(!comment(&mut model).contains("was changed"));
     update(
         &mut model,
-        Command::EditText(include_str!("../check/broken.crash").into()),
+        Command::EditText(include_str!("../cli/check/broken.crash").into()),
     );
     assert!(!comment(&mut model).contains("was changed"));
 }

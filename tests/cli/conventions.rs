@@ -173,7 +173,7 @@ fn a_dash_stands_for_standard_input() {
     }
     let diagram = "sequenceDiagram\n  Shop->>Postgres: save order\n  Shop->>Kafka: publish OrderPlaced\n";
     assert!(with_input("import -", diagram).1.contains("insert into orders"));
-    let design = include_str!("../check/broken.crash");
+    let design = include_str!("check/broken.crash");
     for input in [design, &format!("# Flow\n```crash\n{design}```\n"), diagram] {
         let (status, printed, _) = with_input("check -", input);
         assert!(
@@ -231,7 +231,7 @@ fn a_closed_pipe_keeps_the_exit_status() {
         ("run O1", 1),
         ("run O1 --events 3 --json", 3),
         ("sweep O1 --json", 1),
-        ("check tests/check/broken.crash --format sarif", 1),
+        ("check tests/cli/check/broken.crash --format sarif", 1),
         ("trace O10", 0),
         ("completions bash", 0),
         ("--help", 0),
@@ -279,7 +279,7 @@ fn an_argument_need_not_be_utf_8() {
     let folder = env!("CARGO_TARGET_TMPDIR");
     std::fs::write(
         std::path::Path::new(folder).join(name),
-        include_str!("../check/broken.crash"),
+        include_str!("check/broken.crash"),
     )
     .expect("a file");
     let status = |line: &str, folder: &str| result(command(&words(line)).arg(name).current_dir(folder)).0;

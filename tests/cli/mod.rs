@@ -2,11 +2,15 @@
 
 mod bounds;
 mod causes;
+mod check;
 pub(crate) mod conventions;
 mod examples;
 mod files;
 mod lesson;
+pub(crate) mod open;
 mod repairs;
+mod share;
+mod site;
 mod sweeps;
 mod waits;
 

@@ -2,7 +2,7 @@
 
 use super::{File, crashpoint, error, json, out, status};
 
-const DUAL_WRITE: &str = include_str!("../check/broken.crash");
+const DUAL_WRITE: &str = include_str!("check/broken.crash");
 
 /// Holds only because the bank drops a repeated charge.
 const KEYED: &str = "scenario keyed
@@ -82,8 +82,5 @@ fn check_meets_an_expected_finding_at_any_crash_point() {
         status(&["check", File::new(name, text.as_bytes()).path()])
     };
     assert_eq!(check("expected.crash", DUAL_WRITE), Some(0));
-    assert_eq!(
-        check("unexpected.crash", include_str!("../check/repaired.crash")),
-        Some(1)
-    );
+    assert_eq!(check("unexpected.crash", include_str!("check/repaired.crash")), Some(1));
 }

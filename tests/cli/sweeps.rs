@@ -86,8 +86,8 @@ fn the_output_is_the_same_for_any_number_of_threads() {
         &[
             "check",
             many,
-            "tests/check/broken.crash",
-            "tests/check/repaired.crash",
+            "tests/cli/check/broken.crash",
+            "tests/cli/check/repaired.crash",
             "--format=junit",
         ],
     ] {

@@ -8,6 +8,7 @@
 
 mod commands;
 mod failure;
+mod fuzzing;
 mod grammar;
 mod properties;
 mod scenario;

@@ -4,7 +4,7 @@
 
 use super::EVENTS_MAX;
 use super::transactions::no_write_leaves_its_transaction;
-use crate::causes::claims;
+use crate::analysis::causes::claims;
 use crate::support::{self, random::Random};
 use crashpoint::analysis::journey::{ItemId, Journeys};
 use crashpoint::analysis::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};

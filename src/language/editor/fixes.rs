@@ -4,7 +4,7 @@
 //! the next one; after a guess, the whole statement must be free of errors.
 //!
 //! An edit keeps what was meant. A rule that would have to invent or drop a value, or put one setting for another, gives its message
-//! without an edit; `tests/advice` checks this on respellings of the presets.
+//! without an edit; `tests/language/advice` checks this on respellings of the presets.
 
 mod clauses;
 mod columns;

@@ -71,7 +71,7 @@ fn every_example_of_the_reference_parses() {
     }
 }
 
-/// Their verdicts are tested in `tests/scenarios/manual.rs`.
+/// Their verdicts are tested in `tests/catalog/scenarios/manual.rs`.
 #[test]
 fn every_template_of_the_guide_parses_and_expects_a_verdict() {
     let templates = fences_of(GUIDE);

@@ -199,7 +199,7 @@ fn heading(out: &mut String, versions: &[(&str, String)], results: &[(Cell, Cell
     let _ = writeln!(out, "| total | | {scenarios} | {} |", total.columns());
 }
 
-/// Names the scenarios of each system. `tests/brokers/supports.rs` looks for those of a product's rules.
+/// Names the scenarios of each system. `tests/engine/brokers/supports.rs` looks for those of a product's rules.
 fn names(out: &mut String, results: &[(Cell, CellResult)]) {
     let _ = writeln!(out, "\n### Scenarios by system\n");
     let played = distinct(results, |cell| (cell.id.as_str(), cell.system));

@@ -1,0 +1,14 @@
+//! The cause that a result names is true, and is the one that decided the run.
+
+pub mod claims;
+mod deciding;
+mod facts;
+mod incidental;
+mod incidents;
+mod labelled;
+mod near_causes;
+mod plain_words;
+mod reasons;
+mod sentences;
+
+use crate::analysis::verdict::judged;

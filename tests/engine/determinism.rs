@@ -1,0 +1,41 @@
+//! Determinism: native and Wasm runs must match the same committed hashes of every preset's canonical trace. Run both:
+//! `cargo test --test determinism` and `cargo test --target wasm32-unknown-unknown --test determinism`.
+#![forbid(unsafe_code)]
+
+#[path = "../support/mod.rs"]
+mod support;
+
+use crashpoint::engine::simulation::{EVENTS_MAX, run};
+use std::fmt::Write;
+
+#[cfg(target_arch = "wasm32")]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
+
+fn hashes() -> String {
+    let mut text = String::new();
+    for (id, scenario) in support::all_presets() {
+        let trace = run(&scenario.program, &support::faults(&scenario), EVENTS_MAX);
+        writeln!(text, "{id} {}", trace.hash()).expect("a String takes everything");
+    }
+    text
+}
+
+#[cfg_attr(not(target_arch = "wasm32"), test)]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
+fn every_preset_has_the_committed_hash() {
+    #[cfg(not(target_arch = "wasm32"))]
+    support::golden("hashes.txt", &hashes());
+    #[cfg(target_arch = "wasm32")]
+    assert_eq!(include_str!("../golden/hashes.txt"), hashes());
+}
+
+#[cfg_attr(not(target_arch = "wasm32"), test)]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
+fn two_runs_give_the_same_trace() {
+    for (id, scenario) in support::all_presets() {
+        let faults = support::faults(&scenario);
+        let once = run(&scenario.program, &faults, EVENTS_MAX).canonical();
+        let twice = run(&scenario.program, &faults, EVENTS_MAX).canonical();
+        assert_eq!(once, twice, "{id}");
+    }
+}

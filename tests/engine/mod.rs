@@ -1,0 +1,13 @@
+//! What happens in a run: processes, faults, databases and brokers.
+
+mod brokers;
+mod connections;
+mod isolation;
+mod limits;
+mod orders;
+mod outages;
+mod reply_timeouts;
+mod shutdown;
+mod simulation;
+mod sql;
+mod values;

@@ -1,0 +1,4 @@
+//! Links. `mermaid.rs` is a program of its own.
+
+mod links;
+mod links_v2;
