@@ -174,6 +174,17 @@ async function timePage(tab, fragment, fails) {
 }
 
 /**
+ * Returns the time from an edit until the card has the count of the new design. For a moment it still shows the old one.
+ * @param {Tab} tab
+ * @param {() => Promise<unknown>} edit
+ */
+async function timeNewCount(tab, edit) {
+  await tab.run(() => { document.body.dataset.oldCard = document.querySelector('.verdict').textContent; });
+  const untilDrawn = await timeUntil(tab, edit, () => document.querySelector('.verdict').textContent !== document.body.dataset.oldCard);
+  return untilDrawn + await timeUntil(tab, () => sleep(0), hasCount);
+}
+
+/**
  * Goes from a link to the applied offer and back, and clicks each button as soon as it is there.
  * @param {Tab} tab
  * @param {string} fragment
@@ -194,11 +205,12 @@ async function timeAnswers(tab, fragment) {
   const isChecked = () => /[^…]$/.test(document.querySelector('.change .design-result')?.textContent ?? '');
   times['that offer checked'] = times['first offer'] + await timeUntil(tab, () => sleep(0), isChecked);
   if (!await tab.run(() => Boolean(document.querySelector('.change-counts')?.textContent))) return times;
-  times['Apply to count'] = await timeUntil(tab, () => click(tab, '.change-take'), hasCount);
+  times['Apply to count'] = await timeNewCount(tab, () => click(tab, '.change-take'));
   const undo = () => tab.send('Input.dispatchKeyEvent', { type: 'keyDown', key: 'z', code: 'KeyZ', modifiers: CONTROL });
-  times['Undo to count'] = await timeUntil(tab, undo, () => /does harm[^…]*$/.test(document.querySelector('.verdict-count').textContent));
+  times['Undo to count'] = await timeNewCount(tab, undo);
   const choosePicture = async () => {
     await click(tab, '.header-share');
+    await tab.until(() => Boolean(document.querySelector('dialog[open] .sharing-choice')));
     await click(tab, '.sharing-choice:nth-child(3)');
   };
   times['Share to picture'] = await timeUntil(tab, choosePicture, () => Boolean(document.querySelector('.sharing-picture')));
