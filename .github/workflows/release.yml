@@ -28,6 +28,7 @@ jobs:
   program:
     needs: package
     strategy:
+      fail-fast: false
       matrix:
         include:
           - { runner: ubuntu-24.04, target: x86_64-unknown-linux-gnu }

@@ -81,3 +81,12 @@ test('a job leaves the HOME of another user, and still finds Rust there', () => 
   const home = homeOfAnotherUser();
   assert.ok(run('release', home).includes(`ran shipped with ${home}/.cargo\n`));
 });
+
+test('the weekly jobs run what a push leaves out', () => {
+  const make = join(folder, 'weekly-make');
+  writeFileSync(make, '#!/bin/sh\necho "$1" ${CRASHPOINT_EXHAUSTIVE:+exhaustive} $PROPTEST_RNG_SEED\n', { mode: 0o755 });
+  const env = { PATH: process.env.PATH, MAKE: make, GITHUB_RUN_ID: '4711' };
+  const jobs = workflow('weekly').match(/name: \[(.*)\]/)[1].split(', ');
+  const calls = jobs.map((job) => execFileSync('tools/workflow/weekly', [job], { env, encoding: 'utf8' }).split('\n')[1]);
+  assert.deepEqual(calls, ['test-reports', 'test exhaustive', 'native exhaustive', 'native 4711', 'dist']);
+});
