@@ -20,7 +20,7 @@ serve: build-module ## serve the page on 127.0.0.1, and build it again after eac
 	@$(WITH) trunk --offline=true serve --port $(PORT)
 
 test: format ## formatter and native tests, on a sample of the presets; needs only Rust; ONLY=search::
-	cargo test --locked -- --quiet $(ONLY)
+	cargo test --locked --no-fail-fast -- --quiet $(ONLY)
 
 # The lanes of a phase run side by side. The first has the stages that wait for browsers and servers or use one core; the second fills
 # the idle time. The Java clients run in real time, and so alone. The page is built once, optimised, as users get it.
@@ -61,9 +61,10 @@ docs: tools-cargo ## open the documentation of all modules, private items includ
 # `crashpoint share` reads the address when it is compiled.
 dist: export CRASHPOINT_URL := $(URL)
 dist: tools-release ## build the page to publish, in dist/; URL=https://… is the address that its links will have
+	$(call step,1,compiling and optimising the module; on two cores its last crate and wasm-opt are silent for 10 to 15 minutes)
 	mkdir -p $(DIST)
 	$(TRUNK_RELEASE) --dist $(DIST)
-	$(call finish,$(DIST),tools/split.mjs,cargo run -q --locked --)
+	$(call finish,$(DIST),tools/split.mjs,cargo run --locked --)
 
 # On loopback the page needs neither two parts nor a first view, so the package has it as Trunk writes it.
 package: build-optimised-page ## build the package that holds the page, in target/package/

@@ -5,11 +5,13 @@
 # CRASHPOINT_TOOLS sets another folder.
 
 first_match() { sed -n "s/$1/\\1/p" "$2" | head -n 1; }
-TRUNK_VERSION=$(first_match '^trunk-version *= *"\^\([0-9.]*\)".*' Trunk.toml)
+TRUNK_VERSION=$(first_match '^trunk-version *= *">=\([0-9.]*\),.*' Trunk.toml)
+TRUNK_BELOW=$(first_match '^trunk-version.*<\([0-9.]*\)".*' Trunk.toml)
+RUST_VERSION=$(first_match '^rust-version *= *"\([0-9.]*\)".*' Cargo.toml)
 BINARYEN_VERSION=$(first_match '^wasm_opt *= *"version_\([0-9]*\)".*' Trunk.toml)
 BINDGEN_VERSION=$(first_match '^wasm-bindgen *= *"=\([0-9.]*\)".*' Cargo.toml)
 if [ -z "$TRUNK_VERSION" ] || [ -z "$BINARYEN_VERSION" ] || [ -z "$BINDGEN_VERSION" ]; then
-    echo "tools/env.sh: Trunk.toml needs exact versions of trunk and wasm-opt, Cargo.toml of wasm-bindgen" >&2
+    echo "tools/env.sh: Trunk.toml needs the versions of trunk and wasm-opt, Cargo.toml of wasm-bindgen" >&2
     exit 1
 fi
 

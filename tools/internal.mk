@@ -60,14 +60,21 @@ $(SHIPPED_PAGE)/index.html: $(OPTIMISED_PAGE)/index.html | build-program
 	$(call finish,$(@D).new,tests/loading/split.mjs,$(or $(CARGO_TARGET_DIR),target)/debug/crashpoint)
 	mv $(@D).new $(@D)
 
+# $(call step,NUMBER,TEXT) announces a step of `make dist`.
+step = @echo "== step $(1) of 5: $(2)"
+
 # $(call finish,FOLDER,SPLITTER,PROGRAM) turns Trunk's output into the page that is shipped.
 define finish
+$(call step,2,using the page in Chromium to split its module in two)
 $(WITH) node tools/publish.mjs $(1) $(URL)
 $(WITH) node $(2) $(1)
+$(call step,3,drawing the first view and weighing the download)
 $(WITH) node tools/screenshot.mjs $(1) $(1)/screenshot.png
 $(WITH) node tools/first-content.mjs $(1)
 $(WITH) node tools/finish.mjs $(1)
+$(call step,4,compiling the program and writing the plain pages)
 $(WITH) $(3) pages $(1) $(if $(URL),--url $(URL))
+$(call step,5,drawing the previews for chat programs)
 $(WITH) node tools/previews.mjs $(1)
 endef
 
@@ -96,12 +103,12 @@ build-java-applications: tools-libraries
 RELEASE_STAGES := build-optimised-page wasm-optimised loading shipped safari browser-optimised
 
 format: tools-cargo
-	cargo fmt --all --check
+	@tools/format
 
 # With the tests that `make test` ignores. Among the examples of the documentation, `ignore` means that they do not compile.
 # TESTED=1 leaves only the ignored ones, after a `make test` with CRASHPOINT_ALL=1.
 native: tools-cargo
-	cargo test -q --locked --tests -- $(if $(TESTED),--ignored,--include-ignored) --skip $(ACTION_TEST)
+	cargo test -q --locked --no-fail-fast --tests -- $(if $(TESTED),--ignored,--include-ignored) --skip $(ACTION_TEST)
 	$(if $(TESTED),,cargo test -q --locked --doc)
 
 # The engine beside a model checker.

@@ -18,6 +18,9 @@ await withChromium(folder, async (openTab) => {
   const pictures = readdirSync(folder, { recursive: true }).filter((path) => path.endsWith('picture.svg'));
   const tab = await openTab(1280, 720);
   await tab.load('q/');
-  for (const path of pictures) writeFileSync(join(folder, path.replace(/svg$/, 'png')), await tab.run(png, path), 'base64');
+  for (const [index, path] of pictures.entries()) {
+    if (index % 100 === 0) console.log(`picture ${index + 1} of ${pictures.length}`);
+    writeFileSync(join(folder, path.replace(/svg$/, 'png')), await tab.run(png, path), 'base64');
+  }
   console.log(`previews: ${pictures.length} pictures`);
 });

@@ -3,6 +3,7 @@
 #
 # They read these variables:
 #   name, version  as conda-forge and messages have them
+#   below          if set, a later version that is installed already will do, up to but not including this one
 #   crate          its package on crates.io
 #   commands       the programs that it must bring, separated by spaces
 #   root           its folder; `$root/bin` is on the PATH
@@ -10,6 +11,7 @@
 #   checksum       suffix of the file with the archive's SHA-256
 #   duration       time of a build on two cores
 #   option         a further option of that build, if any
+#   c_flags        further flags for the C compiler of that build, if any
 #   optimised      if set, the only crates that this build optimises
 # shellcheck disable=SC2154
 
@@ -113,7 +115,7 @@ from_conda() {
     for command in $commands; do ln -s "$folder/bin/$command" "$root/bin/$command"; done
 }
 
-# Writes to the terminal, which is descriptor 3. With little optimisation the build takes a third of the time.
+# Also writes to the terminal, which is descriptor 3. With little optimisation the build takes a third of the time.
 from_source() {
     say "building $name $version from source: about $duration on two cores, once" 2>&3
     local level=1 library arguments=("$crate" --version "$version" --locked --root "$root")
@@ -122,10 +124,34 @@ from_source() {
         arguments+=(--config "profile.release.package.$library.opt-level=1")
     done
     # The build of the page has the progress bar.
-    env -u CARGO_TARGET_DIR -u CARGO_BUILD_TARGET -u RUSTFLAGS CARGO_TERM_PROGRESS_WHEN=never \
+    env -u CARGO_TARGET_DIR -u CARGO_BUILD_TARGET -u RUSTFLAGS CARGO_TERM_PROGRESS_WHEN=never CFLAGS="${CFLAGS:-} ${c_flags:-}" \
         CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_OPT_LEVEL=$level CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16 \
-        cargo install "${arguments[@]}" ${option:+"$option"} 2>&3 ||
-        { echo 'the build failed; its messages are above' && return 1; }
+        cargo install "${arguments[@]}" ${option:+"$option"} 2>&1 | tee "$root/build.log" >&3
+    [ "${PIPESTATUS[0]}" = 0 ] && return
+    # The first error is the cause of the others.
+    grep -m 1 -E '(^| )error(\[.*\])?: ' "$root/build.log" || echo 'the build failed; its messages are above'
+    return 1
+}
+
+# version_of COMMAND: fails if it does not run.
+version_of() {
+    local printed
+    printed=$("$1" --version 2>/dev/null) || return
+    sed -n 's/^[^0-9]*\([0-9][0-9.]*\).*/\1/p' <<<"$printed" | head -n 1
+}
+
+# is_older VERSION OTHER
+is_older() {
+    [ "$(printf '%s\n' "$1" "$2" | sort -t . -k 1,1n -k 2,2n -k 3,3n | head -n 1)" != "$2" ]
+}
+
+# is_accepted VERSION
+is_accepted() {
+    if [ -n "${below:-}" ]; then
+        ! is_older "$1" "$version" && is_older "$1" "$below"
+    else
+        [ -z "$version" ] || [ "$1" = "$version" ]
+    fi
 }
 
 # is_installed: true if all commands run, and have the version if one is pinned.
@@ -133,13 +159,12 @@ is_installed() {
     local command found
     hash -r
     for command in $commands; do
-        found=$("$command" --version 2>/dev/null) || return
-        found=$(sed -n 's/^[^0-9]*\([0-9][0-9.]*\).*/\1/p' <<<"$found" | head -n 1)
-        [ -z "$version" ] || [ "$found" = "$version" ] || return
+        found=$(version_of "$command") && is_accepted "$found" || return
     done
 }
 
-# try LABEL FUNCTION: installs the tool from one source, and reports the result and its time. A failure leaves nothing behind.
+# try LABEL FUNCTION: installs the tool from one source, and reports the result and its time. A failure leaves no file behind,
+# and sets `reason`.
 try() {
     announced "$name${version:+ $version}, into $root" && return
     local start=$SECONDS
@@ -149,7 +174,8 @@ try() {
         is_installed && say "$name${version:+ $version}: installed from $1 in $((SECONDS - start)) s" && return
         echo "it does not run here, or has another version" >"$root/install.log"
     fi
-    say "$name${version:+ $version}: not from $1 ($((SECONDS - start)) s): $(grep '[[:alnum:]]' "$root/install.log" | tail -n 1)"
+    reason=$(grep '[[:alnum:]]' "$root/install.log" | tail -n 1)
+    say "$name${version:+ $version}: not from $1 ($((SECONDS - start)) s): $reason"
     rm -rf "$root"
     return 1
 }
@@ -162,5 +188,5 @@ install_crate() {
     have cargo-binstall && try 'cargo binstall' from_binstall && return
     [ -n "$archive" ] && { have curl || have wget; } && try "the makers' release" from_release && return
     try_conda && return
-    try source from_source || fail "could not install $name $version. Please put this version on the PATH."
+    try source from_source || fail "could not install $name $version ($reason). Please put this version on the PATH."
 }

@@ -69,6 +69,7 @@ async function visitPresets(tab, windowIndex) {
  */
 async function visitAsNewcomer(openTab) {
   for (const [windowIndex, [width, height]] of WINDOWS.entries()) {
+    console.log(`opening ${PRESETS.length} stories by their links: window ${windowIndex + 1} of ${WINDOWS.length}`);
     for (const [presetIndex, id] of PRESETS.entries()) {
       const tab = await openTab(width, height);
       await tab.load(`?lang=${languageOf(windowIndex + presetIndex)}#${id}`);
@@ -83,6 +84,7 @@ async function visitAsNewcomer(openTab) {
 
 async function visit(openTab) {
   for (const [windowIndex, size] of WINDOWS.entries()) {
+    console.log(`recording what a drag needs: window ${windowIndex + 1} of ${WINDOWS.length}`);
     const tab = await openTab(...size);
     await visitFront(tab, languageOf(windowIndex), size);
     await visitPresets(tab, windowIndex);
@@ -110,6 +112,8 @@ async function check() {
 }
 
 const called = await calledFunctions(folder, visit);
+console.log('writing the two parts');
 writeParts(folder, called);
+console.log('checking that the first part is enough');
 await check();
 console.log(`first part: ${called.size} functions`);

@@ -78,11 +78,7 @@ fn build(work: &Path) -> Result<PathBuf, String> {
     for (name, _) in env::vars_os().filter(|(name, _)| name.to_str().is_some_and(is_native)) {
         script.env_remove(name);
     }
-    match run(script) {
-        Ok(true) => Ok(work.join("dist")),
-        Ok(false) => Err("The page could not be built; `cargo install -vv` shows the steps.".to_owned()),
-        Err(error) => Err(format!("bash could not be started: {error}.")),
-    }
+    run(script).map(|()| work.join("dist"))
 }
 
 fn has_target() -> bool {
@@ -91,22 +87,26 @@ fn has_target() -> bool {
     printed.is_ok_and(|printed| Path::new(String::from_utf8_lossy(&printed.stdout).trim()).is_dir())
 }
 
-/// Passes the script's steps on to the user. Returns true if it has succeeded.
-fn run(mut script: Command) -> io::Result<bool> {
-    let mut child = script.stdin(Stdio::null()).stderr(Stdio::piped()).spawn()?;
-    for line in child
-        .stderr
-        .take()
-        .into_iter()
-        .flat_map(|pipe| BufReader::new(pipe).split(b'\n'))
-    {
-        let line = String::from_utf8_lossy(&line?).into_owned();
-        match line.strip_prefix("setup: ") {
-            Some(step) => tell(step),
-            None => eprintln!("{line}"),
+/// Passes the script's steps on to the user. If it fails, its last line is the reason.
+fn run(mut script: Command) -> Result<(), String> {
+    let started = script.stdin(Stdio::null()).stderr(Stdio::piped()).spawn();
+    let mut child = started.map_err(|error| format!("bash could not be started: {error}."))?;
+    let messages = BufReader::new(child.stderr.take().expect("it is piped"));
+
+    let mut last_line = String::new();
+    for line in messages.split(b'\n').map_while(Result::ok) {
+        last_line = String::from_utf8_lossy(&line).into_owned();
+        // After a failure, cargo ends its output with these lines.
+        eprintln!("{last_line}");
+        if let Some(step) = last_line.strip_prefix("setup: ") {
+            tell(step);
         }
     }
-    Ok(child.wait()?.success())
+
+    if child.wait().is_ok_and(|status| status.success()) {
+        return Ok(());
+    }
+    Err(format!("The page could not be built: {last_line}"))
 }
 
 /// Cargo shows the output of a build script only after its end, so this writes to the terminal if there is one.
