@@ -7,7 +7,9 @@ use crate::base::texts::Language;
 pub(crate) struct Translated([String; Language::ALL.len()]);
 
 impl Translated {
-    pub fn new(text: impl FnMut(Language) -> String) -> Translated {
+    pub fn new(mut text: impl FnMut(Language) -> String) -> Translated {
+        // All callers share one copy of `map`.
+        let text: &mut dyn FnMut(Language) -> String = &mut text;
         Translated(Language::ALL.map(text))
     }
 

@@ -102,7 +102,7 @@ pub struct Edit {
 }
 
 /// File names without extension, and their texts.
-const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
+static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
 
 /// Returns all challenges in their order.
 pub fn all() -> &'static [Challenge] {

@@ -3,7 +3,7 @@
 //! `make conformance` with `--report` writes the list. A cell is a scenario as written, or with a crash at one crash point.
 
 /// Lines of `ID CELLS AGREEING SYSTEMS`.
-const CHECKED: &str = include_str!("checked.txt");
+static CHECKED: &str = include_str!("checked.txt");
 
 /// Result of one scenario on one set of systems.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -19,7 +19,7 @@ pub struct Preset {
 
 /// Returns all presets, folder by folder, in natural order (O2 before O10, O3 before O3-crash).
 pub fn all() -> &'static [Preset] {
-    const ALL: &[Preset] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
+    static ALL: &[Preset] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
     ALL
 }
 
@@ -39,7 +39,7 @@ pub struct DesignNumber {
 }
 
 /// Lines of `ID FIRST HOLDING POINTS`. The golden test `sweeps` writes and checks them.
-const DESIGNS: &str = include_str!("scenarios/designs.txt");
+static DESIGNS: &str = include_str!("scenarios/designs.txt");
 
 /// Returns the design numbers of all presets, by id. They are stored, so that the page runs no sweep for its list.
 pub fn design_numbers() -> BTreeMap<&'static str, DesignNumber> {

@@ -4,7 +4,7 @@ use crate::base::texts::Language;
 use crate::model::program::{Program, Relation};
 use std::sync::LazyLock;
 
-const NOUNS: &str = include_str!("nouns.txt");
+static NOUNS: &str = include_str!("nouns.txt");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Noun {

@@ -60,6 +60,15 @@ impl Reason {
         events: impl IntoIterator<Item = EventId>,
         sentence: impl Fn(&ReasonWords<'_, '_>) -> String,
     ) -> Option<Reason> {
+        Reason::in_all_languages(trace, events.into_iter().collect(), &sentence)
+    }
+
+    /// Not generic, or each of several hundred sentences would have a copy of it.
+    fn in_all_languages(
+        trace: &TraceQuery<'_>,
+        events: Vec<EventId>,
+        sentence: &dyn Fn(&ReasonWords<'_, '_>) -> String,
+    ) -> Option<Reason> {
         let (named, is_whole) = (RefCell::default(), Cell::new(true));
         let sentences = Language::ALL.map(|language| {
             named.take();
@@ -77,7 +86,7 @@ impl Reason {
         });
         is_whole.get().then(|| Reason {
             sentences,
-            events: events.into_iter().collect(),
+            events,
             ..named.into_inner()
         })
     }

@@ -53,7 +53,7 @@ pub enum ImportMessage {
     Close,
 }
 
-const EXAMPLE: &str = include_str!("example.mmd");
+static EXAMPLE: &str = include_str!("example.mmd");
 
 pub fn update(state: &mut ImportState, message: ImportMessage, session: &Session) -> Vec<Command> {
     match message {

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::{fs, io};
 
 /// Name and content; empty in a program without the page (`embed.rs`).
-const EMBEDDED: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+static EMBEDDED: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
 const NO_PAGE: &str = "this program was built without the page. To get one with it, do one of these:
   - rustup target add wasm32-unknown-unknown, then

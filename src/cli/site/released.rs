@@ -7,7 +7,7 @@ use crate::export::link::pages_folder;
 use crate::export::share::xml::escaped;
 
 /// Lines of `ADDRESS PRESET`. `UPDATE_GOLDEN=1 cargo test --test main site::` adds new ones.
-const RELEASED: &str = include_str!("released.txt");
+static RELEASED: &str = include_str!("released.txt");
 
 /// Returns a page for each released address that no document has any more.
 pub fn redirects(site: &PlainSite, documents: &[PlainPage]) -> Vec<SiteFile> {

@@ -13,7 +13,7 @@ use crate::language::fault_lines::split;
 ///
 /// The first hash is that of the text. Further ones are those of its file, which also has `-- end` lines: a link that was computed from
 /// the file opened the same text.
-const DIFFERENCES: &str = include_str!("earlier-presets.txt");
+static DIFFERENCES: &str = include_str!("earlier-presets.txt");
 
 /// Returns the text for which a link with this hash was made. `None` for an unknown hash, and if the program is still the same.
 pub(super) fn text(preset: &Preset, linked: &str) -> Option<String> {

@@ -6,7 +6,7 @@ use crate::catalog::scenarios::Preset;
 
 /// Lines of `ID TEXT PROGRAM`: the hash that links have, and the hash of that text [`without_wording`]. Before a release,
 /// `UPDATE_GOLDEN=1 cargo test --lib reworded` adds the current texts.
-pub(super) const RELEASED: &str = include_str!("released-presets.txt");
+pub(super) static RELEASED: &str = include_str!("released-presets.txt");
 
 /// True if a link with this hash was made for a text that differs from the preset in its wording only.
 pub(super) fn is_reworded(preset: &Preset, linked: &str) -> bool {

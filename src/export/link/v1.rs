@@ -39,7 +39,7 @@ const CHECK_DIGITS: usize = 7;
 /// Highest compression level of `miniz_oxide`; texts are small.
 const LEVEL: i32 = 10;
 /// At most 65,535 bytes: one stored block. The most common phrases are at the end, nearest to the text.
-const DICTIONARY: &str = include_str!("v1-dictionary.txt");
+static DICTIONARY: &str = include_str!("v1-dictionary.txt");
 
 // --- Writing ----------------------------------------------------------------------------------------------------
 

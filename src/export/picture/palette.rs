@@ -1,6 +1,6 @@
 //! The colours of all pictures: the tokens of the page's stylesheet.
 
-const TOKENS: &str = include_str!("../../../styles/tokens.css");
+static TOKENS: &str = include_str!("../../../styles/tokens.css");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Palette {

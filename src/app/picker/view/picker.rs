@@ -155,7 +155,7 @@ fn folder_pattern(folder: &str) -> Option<Rc<str>> {
 }
 
 /// Lines of `ID KEYWORDS`.
-const KEYWORDS: &str = include_str!("../keywords.txt");
+static KEYWORDS: &str = include_str!("../keywords.txt");
 
 fn keywords(id: &str) -> &'static str {
     let mut lines = KEYWORDS.lines().filter_map(|line| line.split_once(' '));

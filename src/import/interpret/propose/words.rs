@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-const TABLE: &str = include_str!("words.txt");
+static TABLE: &str = include_str!("words.txt");
 
 static DICTIONARY: LazyLock<Dictionary> = LazyLock::new(Dictionary::new);
 

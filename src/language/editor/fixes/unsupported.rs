@@ -9,7 +9,7 @@ use crate::language::outline::{Outline, Words};
 use crate::model::program::product::{self, Clause};
 use std::ops::Range;
 
-const ENTRIES: &str = include_str!("unsupported.txt");
+static ENTRIES: &str = include_str!("unsupported.txt");
 
 /// Tokens of a phrase that can stand in front of the one with the error.
 const LEADING_MAX: usize = 4;

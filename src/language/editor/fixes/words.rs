@@ -5,7 +5,7 @@ use super::{Correction, ErrorContext, FixAction, is_name, replace};
 use crate::language::diagnostics::{Fix, Mistake};
 use crate::language::lexer::{Token, TokenKind};
 
-const WORDS: &str = include_str!("words.txt");
+static WORDS: &str = include_str!("words.txt");
 
 /// Sections of the file for words within a line, each with a word that the parser expects only there.
 const SECTIONS: [(&str, &str); 5] = [
