@@ -3,9 +3,9 @@
 use crate::texts::{command, doubtful, replaced, streams, swept};
 use serde_json::Value;
 
-const WALLET: &str = include_str!("../fixtures/buttons/wallet.crash");
-const POINTS: &str = include_str!("../fixtures/buttons/points.crash");
-const ONE_PAYOUT: &str = include_str!("../fixtures/buttons/one-payout.crash");
+const WALLET: &str = include_str!("../../fixtures/buttons/wallet.crash");
+const POINTS: &str = include_str!("../../fixtures/buttons/points.crash");
+const ONE_PAYOUT: &str = include_str!("../../fixtures/buttons/one-payout.crash");
 
 fn report(name: &str, text: &str) -> Value {
     serde_json::from_str(&streams(&[name, "--json"], text).1).expect("JSON")
