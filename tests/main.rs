@@ -16,20 +16,45 @@ mod import;
 mod language;
 mod project;
 
+use std::fs;
+use std::path::Path;
+
 /// The root of the checkout, for the modules that `tests/external` shares.
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 /// Cargo does not look for test files here, so one that nobody declares would never run.
 #[test]
 fn every_test_file_is_a_module_or_a_program() {
-    let (modules, manifest) = (include_str!("main.rs"), include_str!("../Cargo.toml"));
-    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests")).expect("the folder of the tests") {
+    assert_declared(Path::new("tests/main.rs"));
+}
+
+/// Checks the files and folders beside a `main.rs` or `mod.rs`, and those below them.
+fn assert_declared(parent: &Path) {
+    let modules = fs::read_to_string(parent).expect("a module");
+    for entry in fs::read_dir(parent.with_file_name("")).expect("its folder") {
         let path = entry.expect("an entry").path();
         let name = path.file_stem().expect("a name").to_string_lossy();
-        let is_code = path.extension().is_some_and(|extension| extension == "rs")
-            || ["mod.rs", "main.rs"].iter().any(|file| path.join(file).exists());
-        let is_declared =
-            modules.contains(&format!("mod {name};")) || manifest.contains(&format!("[[test]]\nname = \"{name}\""));
-        assert!(!is_code || is_declared, "add `mod {name};` to tests/main.rs");
+        // Each program takes its own part of `support`.
+        if path == parent || name == "support" {
+            continue;
+        }
+
+        let inner = ["mod.rs", "main.rs"]
+            .map(|file| path.join(file))
+            .into_iter()
+            .find(|file| file.exists());
+        let is_code = inner.is_some() || path.extension().is_some_and(|extension| extension == "rs");
+        let is_program = include_str!("../Cargo.toml").contains(&format!("[[test]]\nname = \"{name}\""));
+        if !is_code || is_program {
+            continue;
+        }
+        assert!(
+            modules.contains(&format!("mod {name};")),
+            "add `mod {name};` to {}",
+            parent.display()
+        );
+        if let Some(inner) = inner {
+            assert_declared(&inner);
+        }
     }
 }
