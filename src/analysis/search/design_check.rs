@@ -18,6 +18,7 @@ mod copy_doubts;
 mod database_rules;
 mod doubting;
 mod input_values;
+mod last_place;
 mod outcomes;
 mod parts;
 mod probe;

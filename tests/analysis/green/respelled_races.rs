@@ -367,3 +367,32 @@ fn the_difference_follows_the_broken_promise_as_a_doubt_of_its_own() {
         assert!(rest.contains("ends as 'waitlist'"), "{printed}");
     }
 }
+
+#[test]
+fn any_request_can_be_the_one_that_takes_the_last_seat() {
+    let cases: [(u32, &[u32]); 5] = [
+        (2, &[1, 2]),
+        (3, &[1, 2, 3, 4, 5]),
+        (2, &[1]),
+        (2, &[60]),
+        (2, &[60, 120]),
+    ];
+    for (seats, later_requests) in cases {
+        let mut inputs = String::new();
+        for time in later_requests {
+            inputs += &format!("  at {time}s publish requests (id = 'q{time}', course_id = 1)\n");
+        }
+        let text = changed(
+            "last-seat",
+            &[
+                ("  at 1s publish requests (id = 'r2', course_id = 1)\n", &inputs),
+                ("values (1, 1)", &format!("values (1, {seats})")),
+                ("at most 1", &format!("at most {seats}")),
+            ],
+        );
+        assert_eq!(first_doubt(&text), Some(("slow-step", Some(Growth))), "{text}");
+
+        let locked = replaced(&text, "where id = :m.course_id", "where id = :m.course_id for update");
+        assert_eq!(first_doubt(&locked), None, "{locked}");
+    }
+}

@@ -39,6 +39,10 @@ pub(super) enum ProbeStandard {
         swap: Fault,
         is_input: bool,
     },
+    /// The promises, if they also hold with `swap`.
+    PromisesOfEitherOrder {
+        swap: Fault,
+    },
 }
 
 /// The end of a run with one more fault.
@@ -156,7 +160,9 @@ impl Probe {
         }
 
         // The order of the inputs is a part of the story, and no design can restore it.
-        if let ProbeStandard::EitherOrder { swap, is_input: true } = &self.standard {
+        if let ProbeStandard::EitherOrder { swap, is_input: true } | ProbeStandard::PromisesOfEitherOrder { swap } =
+            &self.standard
+        {
             let swapped = subject.end_with(swap, tolerated)?;
             if swapped.breach.is_some() {
                 return None;
@@ -178,7 +184,7 @@ impl Probe {
 
     fn differences(&self) -> Vec<Difference> {
         match &self.standard {
-            ProbeStandard::Promises => Vec::new(),
+            ProbeStandard::Promises | ProbeStandard::PromisesOfEitherOrder { .. } => Vec::new(),
             ProbeStandard::UsualEnd => self.subject.comparison.differences(&self.fault),
             ProbeStandard::EitherOrder { swap, .. } => self.subject.comparison.differences_from_both(&self.fault, swap),
         }

@@ -1,5 +1,6 @@
 //! The last rows of the table of trials. Each is a few single runs, and is planned only where it can matter.
 
+use super::last_place::last_places;
 use super::probe::{Probe, ProbeStandard, ProbedText};
 use super::second_copy::{competing_copies, copies_without_failure};
 use super::slow_step::{rivals, second_events, slow_steps};
@@ -14,13 +15,14 @@ use std::rc::Rc;
 type Planner = fn(&Rc<ProbedText>) -> Vec<Probe>;
 
 /// Of two rows that show the same harm, the first gives the doubt its kind. Baselines hold that kind, so a new row goes to the end.
-const TABLE: [Planner; 6] = [
+const TABLE: [Planner; 7] = [
     slow_steps,
     second_events,
     copies_without_failure,
     refusals,
     rivals,
     competing_copies,
+    last_places,
 ];
 
 /// The rows under which an offer is compared with its original. The others can only give it a doubt.

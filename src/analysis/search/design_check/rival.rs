@@ -20,6 +20,17 @@ struct Rivals<'a> {
 }
 
 pub(super) fn with_rivals(text: &str, gap: Millis) -> Option<String> {
+    with_chosen_rivals(text, gap, &|inputs| inputs)
+}
+
+/// Only one input gets a rival. The last one has the number 0.
+pub(super) fn with_rival_of(text: &str, gap: Millis, from_end: usize) -> Option<String> {
+    with_chosen_rivals(text, gap, &|inputs| {
+        Vec::from_iter(inputs.into_iter().nth_back(from_end))
+    })
+}
+
+fn with_chosen_rivals(text: &str, gap: Millis, choose: &dyn Fn(Vec<Splice>) -> Vec<Splice>) -> Option<String> {
     let outline = &Outline::new(text);
     let values = input_values(outline);
     if values.len() > VALUES_MAX {
@@ -31,7 +42,7 @@ pub(super) fn with_rivals(text: &str, gap: Millis) -> Option<String> {
     let ids = ItemIds::among(&holders, &scenario);
     let rivals = Rivals { outline, values, ids };
 
-    let mut splices = rivals.inputs(gap);
+    let mut splices = choose(rivals.inputs(gap));
     splices.first()?;
     splices.extend(rivals.initial_rows(&scenario.program));
     Some(outline.spliced(splices))

@@ -7,6 +7,7 @@ use super::second_item::{causes, with_second_event};
 use crate::analysis::search::comparison::Comparison;
 use crate::analysis::search::events_with_fault;
 use crate::analysis::verdict::{self, judge};
+use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::{Pass, Trace, run};
 use crate::language::outline::Outline;
@@ -117,12 +118,7 @@ impl RacePlan {
             if !self.open.contains(&slow.block) || slow.pass.steps.len() < 2 {
                 continue;
             }
-            // The work of the pass and of those that wait behind it must fit in, too.
-            let timeout = program
-                .until
-                .map_or(self.timeout, |until| self.timeout.min(until - slow.begins_at));
-            let latest = slow.begins_at + timeout / 2;
-            if let Some(passed_at) = passed_at(program, slow, &passes[index + 1..], latest) {
+            if let Some(passed_at) = passed_in_time(program, slow, &passes[index + 1..], self.timeout) {
                 self.open.retain(|block| *block != slow.block);
                 self.probes.extend(probes_of(subject, slow, passed_at));
             }
@@ -131,7 +127,18 @@ impl RacePlan {
 }
 
 /// The time at which the next input has passed, and the next poll has seen that if it comes in time.
-fn passed_at(program: &Program, slow: &TimedPass<'_>, later: &[TimedPass<'_>], latest: Millis) -> Option<Millis> {
+pub(super) fn passed_in_time(
+    program: &Program,
+    slow: &TimedPass<'_>,
+    later: &[TimedPass<'_>],
+    timeout: Millis,
+) -> Option<Millis> {
+    // The work of the pass and of those that wait behind it must fit in, too.
+    let timeout = program
+        .until
+        .map_or(timeout, |until| timeout.min(until - slow.begins_at));
+    let latest = slow.begins_at + timeout / 2;
+
     let in_time = || {
         later
             .iter()
@@ -152,9 +159,11 @@ fn passed_at(program: &Program, slow: &TimedPass<'_>, later: &[TimedPass<'_>], l
 fn probes_of(subject: &Rc<ProbedText>, slow: &TimedPass<'_>, passed_at: Millis) -> Vec<Probe> {
     let (trace, mut seen) = (subject.trace(), BTreeSet::new());
     let mut delays = slow.pass.steps.iter().filter_map(|id| {
-        let step = subject.step_name(*id).filter(|step| seen.insert(step.step.clone()))?;
-        let delay = rounded_up((passed_at - trace.events[*id as usize].sent_at).max(0));
-        (!matches!(trace.request(*id)?, Request::Sleep(_) | Request::Ack(_))).then(|| Fault::Delay(step.into(), delay))
+        let is_new = seen.insert(subject.step_name(*id)?.step);
+        if !is_new || matches!(trace.request(*id)?, Request::Sleep(_) | Request::Ack(_)) {
+            return None;
+        }
+        delay_until(subject, *id, passed_at)
     });
     let Some(swap) = delays.next() else { return Vec::new() };
 
@@ -178,6 +187,11 @@ fn probes_of(subject: &Rc<ProbedText>, slow: &TimedPass<'_>, passed_at: Millis) 
         .collect()
 }
 
+pub(super) fn delay_until(subject: &ProbedText, step: EventId, time: Millis) -> Option<Fault> {
+    let delay = rounded_up((time - subject.trace().events[step as usize].sent_at).max(0));
+    Some(Fault::Delay(subject.step_name(step)?.into(), delay))
+}
+
 pub(super) fn rounded_up(time: Millis) -> Millis {
     (time + MARGIN / 2) / MARGIN * MARGIN + MARGIN
 }
@@ -198,7 +212,7 @@ pub(super) fn timed_passes(subject: &ProbedText) -> Vec<TimedPass<'_>> {
 }
 
 /// True if passes of two blocks can run side by side, and one writes a table that the other uses.
-fn can_race(program: &Program, one: TriggerBlock, other: TriggerBlock) -> bool {
+pub(super) fn can_race(program: &Program, one: TriggerBlock, other: TriggerBlock) -> bool {
     let is_serial = matches!(
         one.kind(program),
         TriggerKind::Every(_) | TriggerKind::Receive { .. } | TriggerKind::Follow { .. }
@@ -217,7 +231,7 @@ fn writes_table_of(program: &Program, writer: TriggerBlock, user: TriggerBlock) 
     written(writer).any(|relation| matches!(relation, Relation::Table { .. }) && used.contains(&relation))
 }
 
-fn shortest_timeout(subject: &ProbedText) -> Millis {
+pub(super) fn shortest_timeout(subject: &ProbedText) -> Millis {
     let queues = subject.scenario.program.queues.iter();
     let of_queues = queues
         .flat_map(|queue| [queue.rules.lease, queue.rules.ack_timeout, queue.rules.expires])
@@ -228,7 +242,7 @@ fn shortest_timeout(subject: &ProbedText) -> Millis {
 }
 
 /// The added input is a guess, and so must add a cause and keep the promises. Only those about a total may go.
-fn with_second_item(subject: &ProbedText, second_input: SecondInput, gap: Millis) -> Option<ProbedText> {
+pub(super) fn with_second_item(subject: &ProbedText, second_input: SecondInput, gap: Millis) -> Option<ProbedText> {
     let count = items(&subject.scenario, subject.trace());
     if count > COPIED_ITEMS_MAX {
         return None;
