@@ -99,6 +99,10 @@ const VETOES: &[(&str, Veto)] = &[
         Veto::ChangeBy("one-transaction", transactions::undoes_record_of_call),
     ),
     (
+        "timing-only",
+        Veto::HazardOf("one-transaction", transactions::only_shifts_timing),
+    ),
+    (
         "request-without-claim",
         Veto::ChangeBy("mark-after-sending", moves::sends_without_claim),
     ),

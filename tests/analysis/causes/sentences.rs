@@ -251,7 +251,7 @@ fn a_run_is_told_as_it_happened() {
         (
             "../public-reports/recorded-before-handler",
             "committed the row",
-            "Repair: one transaction (",
+            "Without that, this does not happen",
         ),
         (
             "../public-reports/recovery-drops-recurrence",
@@ -323,7 +323,7 @@ fn a_run_is_told_as_it_happened() {
         (
             "retry-around-commit",
             ".1+` and no other fault: an item is lost",
-            "Repair: ",
+            "Repair: one transaction",
         ),
         (
             "crash-before-auto-commit",

@@ -19,12 +19,14 @@ struct SweptState<'p> {
 impl<'p> SweptState<'p> {
     fn of(step: &StepFacts<'p>) -> Option<SweptState<'p>> {
         let statement = step.statement()?;
+        // The time may be that of another table, such as the heartbeat of the row's worker.
+        let mut tables = step.changed_tables().into_iter().chain(step.selected_tables());
+        if !tables.any(|table| compares_time(statement, table)) {
+            return None;
+        }
+
         let mut found = None;
-        for (table, column, _) in step
-            .assignments()
-            .into_iter()
-            .filter(|(table, ..)| compares_time(statement, *table))
-        {
+        for (table, column, _) in step.assignments() {
             let tested = Expr::Column { depth: 0, column };
             visit_conditions(statement, table, &mut |test| {
                 let value = match test {

@@ -4,7 +4,7 @@ use super::inboxes::is_inbox;
 use super::moves::EditedBlock;
 use crate::analysis::edits::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::Instruction;
-use crate::model::sql::Statement;
+use crate::model::sql::{Isolation, Statement};
 
 /// The pass can end without the commit of this write: by an early exit, or in a branch that notes a failure.
 pub(super) fn can_stay_uncommitted<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
@@ -98,4 +98,19 @@ fn commits_behind_call(block: &BlockFacts<'_>) -> usize {
         .skip_while(|step| !step.calls())
         .filter(|step| step.commits())
         .count()
+}
+
+/// The transaction has only plain reads and then one write, which was atomic before. If it ends a race, it does so by its timing.
+pub(super) fn only_shifts_timing<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
+    if !matches!(step.statement(), Some(Statement::Begin(Isolation::ReadCommitted))) {
+        return false;
+    }
+    let mut rest = block
+        .behind(step)
+        .iter()
+        .skip_while(|later| later.reads() && !later.has_lock_clause() && !later.uses_advisory_lock());
+    let (Some(write), Some(end)) = (rest.next(), rest.next()) else {
+        return false;
+    };
+    write.writes() && end.commits() && end.pc == write.pc + 1
 }
