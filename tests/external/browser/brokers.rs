@@ -6,7 +6,6 @@ use crate::selectors::{CAN_UNDO, SCENARIO, TEXT, VERDICT, preset};
 use serde_json::json;
 
 const TWICE: &str = "Duplicate. Payment pay-4711-01 was made more than once: account 88123 got 1200 euros each time.";
-const ONCE: &str = "Healthy. Every payment was made exactly once.";
 const CRASH_DUPLICATES: &str =
     "Healthy. But a crash of Payment after the call to bank duplicates the call to bank for payment pay-4711-01.";
 const CHOSEN: &str = "document.querySelector('.broker-select').value";
@@ -35,7 +34,7 @@ fn a_product_without_visibility_timeout_is_chosen_by_keyboard_and_undone() {
         page.keys(&["r"]).await;
         page.becomes(CHOSEN, "rabbitmq").await;
         page.becomes(VERDICT, CRASH_DUPLICATES).await;
-        page.becomes(&format!("{ANNOUNCED}.startsWith({})", json!(ONCE)), true)
+        page.becomes(&format!("{ANNOUNCED}.startsWith({})", json!(CRASH_DUPLICATES)), true)
             .await;
         assert!(
             page.value(TEXT)
