@@ -1,4 +1,4 @@
-//! What happens in a run: processes, faults, databases and brokers.
+//! Tests of the simulation: processes, faults, databases and brokers.
 
 mod brokers;
 mod connections;

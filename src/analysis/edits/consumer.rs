@@ -7,7 +7,7 @@ use crate::language::outline::{Block, Body, Splice, Words};
 use crate::model::program::QueueSchema;
 
 /// A `receive`, or a `handle` that another service can call again.
-pub struct Consumer<'d> {
+pub(super) struct Consumer<'d> {
     pub service: &'d Block<'d>,
     pub trigger: &'d Block<'d>,
     /// Name of its queue or handler.
@@ -18,7 +18,7 @@ pub struct Consumer<'d> {
 
 /// The block of a trigger or handler that knows the message.
 #[derive(Clone)]
-pub struct MessageScope<'d> {
+pub(super) struct MessageScope<'d> {
     pub editable: &'d Editable<'d>,
     /// The outermost one first. Never empty.
     pub bodies: &'d [Body<'d>],
@@ -32,7 +32,7 @@ pub struct MessageScope<'d> {
     pub id_arguments: Option<Vec<Splice>>,
 }
 
-pub fn consumers<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Consumer<'d>> {
+pub(super) fn consumers<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Consumer<'d>> {
     let mut all = Vec::new();
     for service in editable.declared("service") {
         let triggers = service.children.iter();
@@ -54,7 +54,7 @@ impl<'d> Consumer<'d> {
             (queue, Some(message), format!("{message}.{field}"))
         } else if trigger.is("handle") && editable.is_called_again(trigger) {
             let parameters = trigger.words.inside()?;
-            let id = parameters.iter().find(|own| is_message_id(own.text));
+            let id = parameters.iter().find(|parameter| is_message_id(parameter.text));
             (trigger.name(), None, id.or(parameters.first())?.text.to_owned())
         } else {
             return None;

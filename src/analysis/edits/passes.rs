@@ -1,4 +1,4 @@
-//! What the lines of a text do, by the facts of its program. A line that runs a method does what that method does.
+//! Maps the lines of a text to the facts of its compiled steps. A method call includes the steps of the method.
 
 use super::editable::Editable;
 use super::facts::{BlockFacts, StepFacts, is_promised};

@@ -71,7 +71,7 @@ pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>
         && does(commit.block, &["commit"])
         && [begin, commit]
             .iter()
-            .all(|own| editable.runs(own.block, StepFacts::is_border_of_broker) && own.handlers.is_empty())
+            .all(|border| editable.runs(border.block, StepFacts::is_border_of_broker) && border.handlers.is_empty())
     {
         splices.extend([begin, commit].map(|own| (own.lines.clone(), String::new())));
     }

@@ -131,7 +131,7 @@ impl<'e> Claim<'e> {
         Some(splices)
     }
 
-    /// The column with the time of a claim, and the changes that add it if there is none.
+    /// Returns the timestamp column of the claim. If the table lacks one, the splices add it.
     fn time_column(&self) -> Option<(String, Vec<Splice>)> {
         let items = set_by(self.line).items();
         if let Some(stamp) = items.iter().find(|item| item.len() == 5 && item[2..].begins("now ( )")) {

@@ -38,9 +38,7 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
             .find(|part| mentions(part, column.text))
             .map(|part| editable.code(part));
         // An `if` within another branch does not decide for every pass that reaches the claim.
-        let owners = lines
-            .iter()
-            .filter(|own| (own.line..=own.last_line).contains(&claim.block.line));
+        let owners = lines.iter().filter(|owner| encloses(owner, claim.block));
         let branches = owners.flat_map(|own| &own.children).filter(|own| own.line > read.line);
         let tests = branches.filter_map(|own| tested_state(editable, own, (variable(read)?, column.text), claim.block));
         let tested = tests.reduce(|all, next| format!("{all} and {next}"));
@@ -53,7 +51,7 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
     }
     let work = later
         .iter()
-        .rposition(|own| lines_of(own).any(|line| editable.has_effect(line)))?;
+        .rposition(|statement| lines_of(statement).any(|line| editable.has_effect(line)))?;
     let count = free("claimed", |name| {
         body.service.descendants().iter().any(|line| line.words.has(name))
     });

@@ -150,6 +150,10 @@ fn going_on(editable: &Editable<'_>, statements: &[Statement<'_>], last: &str, i
     Some(vec![(action(fail).span(), instead.to_owned()), otherwise])
 }
 
+fn has_effect_or_fails(editable: &Editable<'_>, line: &Block<'_>) -> bool {
+    editable.has_effect(line) || editable.lines_run_by(line).iter().any(|inner| does(inner, &["fail"]))
+}
+
 fn ends_with_fail(branch: &Statement<'_>) -> bool {
     branch.block.is("if")
         && branch.handlers.is_empty()
@@ -189,12 +193,9 @@ fn with_parking(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>>
     if !row.has(":") || editable.code(select).contains(&editable.code(row)) {
         return None;
     }
-    let is_work = |own: &Statement<'_>| {
-        !own.block.is("keep")
-            && lines_of(own).any(|own| {
-                later.iter().any(|line| line.line == own.line)
-                    && (editable.has_effect(own) || editable.lines_run_by(own).iter().any(|line| does(line, &["fail"])))
-            })
+    let is_work = |statement: &Statement<'_>| {
+        let mut after_select = lines_of(statement).filter(|line| later.iter().any(|other| other.line == line.line));
+        !statement.block.is("keep") && after_select.any(|line| has_effect_or_fails(editable, line))
     };
     let work = &body.statements[body.statements[..mark].iter().position(is_work)?..=mark];
     let (column, added) = editable.with_column(name, "failures", "int not null default 0")?;

@@ -24,7 +24,7 @@ struct CheckedInsert<'e> {
     line: &'e Block<'e>,
     table: &'e str,
     relation: Relation,
-    /// The condition of the look-up. Empty if there is none.
+    /// The `where` clause of the select that checks for the row. Empty without such a select.
     condition: &'e [Word<'e>],
     key: Vec<&'e str>,
     /// It has `on conflict` or `on duplicate`.
