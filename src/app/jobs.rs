@@ -45,7 +45,7 @@ const JOBS: &[Job] = &[
         },
         advance: |model, _| model.result.advance_changes(&model.session),
     },
-    // The result card: the first visits of the design's crash points, advice, other designs.
+    // The result card: the first visits of the design's crash points, and advice.
     Job {
         is_pending: |model| model.result.is_pending(&model.session),
         advance: |model, _| model.result.compute(&model.session),

@@ -1,7 +1,6 @@
 //! The verdict on the run, its findings and their explanations.
 
 mod advice;
-mod alternatives;
 mod changes;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
@@ -12,7 +11,6 @@ mod update;
 pub mod view;
 
 pub use advice::AdviceAction;
-pub use alternatives::{AlternativeView, AlternativesView};
 pub use changes::{ChangeView, ChangesView, DIALOG};
 pub use update::{ResultMessage, ResultState, update};
 

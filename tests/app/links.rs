@@ -27,7 +27,7 @@ fn a_link_restores_text_faults_and_play_head() {
 
 #[test]
 fn an_invalid_link_keeps_the_open_scenario_and_shows_the_reason() {
-    let good = address(&update(&mut open_at(""), Command::Open(Opening::Variant("O3".into()))));
+    let good = address(&open_with_same_faults(&mut open_at(""), "O3"));
     let truncated = &good[..good.len() - 3];
     for broken in ["1/nonsense", "99/O1", "hello", "1/s/AAAA", truncated] {
         let mut model = preset("O10");
@@ -79,7 +79,7 @@ fn the_address_that_the_page_set_opens_nothing() {
 fn browser_back_opens_the_earlier_scenario_and_can_be_undone() {
     let mut model = open_at("");
     let first = view(&model).share.fragment.to_string();
-    update(&mut model, Command::Open(Opening::Variant("O3".into())));
+    open_with_same_faults(&mut model, "O3");
     follow(&mut model, &first);
     assert_eq!(&*view(&model).header.id, "O1");
     update(&mut model, Command::Undo);
@@ -91,7 +91,7 @@ fn a_link_asks_before_it_replaces_edited_text() {
     let mut model = open_at("");
     let typed = model.session.text.replace("120", "99");
     update(&mut model, Command::EditText(typed.as_str().into()));
-    let link = address(&update(&mut open_at(""), Command::Open(Opening::Variant("O3".into()))));
+    let link = address(&open_with_same_faults(&mut open_at(""), "O3"));
     follow(&mut model, &link);
     assert_eq!(*model.session.text, *typed);
     let question = view(&model).notices[0].clone();

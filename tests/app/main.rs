@@ -69,6 +69,13 @@ fn update(model: &mut Model, message: impl Into<PageMessage>) -> Vec<Effect> {
 }
 
 /// The page as it opens with an address.
+/// Opens a preset with the faults of the open text, as a click in *Compare* does.
+fn open_with_same_faults(model: &mut Model, id: &str) -> Vec<Effect> {
+    let design = crashpoint::catalog::scenarios::find(id).expect("a preset").text;
+    let text = crashpoint::app::core::design_text::with_faults_of(&model.session.loaded.text, design);
+    update(model, Command::Open(Opening::Design(text.into())))
+}
+
 fn start_at(fragment: &str) -> StartOptions {
     StartOptions {
         language: Language::En,

@@ -93,10 +93,7 @@ fn message() -> impl Strategy<Value = PageMessage> {
             .prop_map(PageMessage::from),
     ];
     let page = prop_oneof![
-        id.clone()
-            .prop_map(|id| Command::Open(Opening::Preset(id.into())))
-            .prop_map(PageMessage::from),
-        id.prop_map(|id| Command::Open(Opening::Variant(id.into())))
+        id.prop_map(|id| Command::Open(Opening::Preset(id.into())))
             .prop_map(PageMessage::from),
         Just(Command::Undo).prop_map(PageMessage::from),
         Just(Command::Redo).prop_map(PageMessage::from),

@@ -1,4 +1,4 @@
-//! Offers of the page for a design that fails: repairs, steps and choices, and other designs of the same problem.
+//! Offers of the page for a design that fails: repairs, steps and choices.
 
 use super::*;
 use crashpoint::analysis::edits::{LineChange, OfferKind};
@@ -263,63 +263,6 @@ fn an_exercise_does_not_offer_its_solution() {
     update(&mut model, Command::Open(Opening::Preset(challenge.id.into())));
     assert_eq!(changes(&mut model), []);
     assert_eq!(button(&model), None);
-}
-
-#[test]
-fn an_alternative_has_the_number_that_it_shows_when_it_is_opened() {
-    let mut model = preset("O1");
-    finish(&mut model);
-    let shown = view(&model).alternatives.clone();
-    let retry = shown
-        .list
-        .iter()
-        .find(|design| design.title.contains("in-memory retry"));
-    // Its own text has an outage, and the retries add crash points. Without it, it has the steps of the open design.
-    assert_eq!(retry.expect("the design").number, "4 of 5 crash points hold");
-
-    for design in shown.list.iter().filter(|design| !design.number.is_empty()) {
-        let mut model = preset("O1");
-        update(&mut model, Command::Open(Opening::Variant(design.id.clone())));
-        finish(&mut model);
-        let opened = view(&model);
-        assert_eq!(
-            (&opened.header.id, opened.verdict.verdict),
-            (&design.id, design.verdict)
-        );
-        let numbers: Vec<u32> = design.number.split(' ').filter_map(|word| word.parse().ok()).collect();
-        let [holding, points] = numbers[..] else {
-            panic!("{}", design.number)
-        };
-        let expected = card_count(holding, points);
-        let count = &opened.verdict.design.count;
-        assert!(
-            count.starts_with(&expected),
-            "{}: {count} after {}",
-            design.id,
-            design.number
-        );
-    }
-}
-
-#[test]
-fn alternatives_have_each_other_design_once_with_its_result_under_the_same_crash() {
-    let mut model = open_at("");
-    finish(&mut model);
-    let shown = view(&model).alternatives.clone();
-    assert_eq!(shown.title, "Same crash, other design");
-    let numbers = scenarios::design_numbers();
-    let designs: BTreeSet<&str> = shown.list.iter().map(|design| numbers[&*design.id].first).collect();
-    assert_eq!(designs.len(), shown.list.len());
-    assert!(!designs.contains("O1"));
-    let outbox = shown
-        .list
-        .iter()
-        .find(|design| &*design.id == "O3")
-        .expect("the outbox");
-    assert_eq!(
-        [&*outbox.word, &*outbox.numbers, &*outbox.number],
-        ["✓ holds", "1 → 1", "7 of 8 crash points hold"]
-    );
 }
 
 #[test]

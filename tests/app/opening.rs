@@ -75,9 +75,7 @@ fn preset_or_first(id: &str) -> Model {
 #[test]
 fn switching_the_design_keeps_the_fault() {
     let mut model = open_at("");
-    finish(&mut model);
-    assert!(view(&model).alternatives.list.iter().any(|design| &*design.id == "O3"));
-    let effects = update(&mut model, Command::Open(Opening::Variant("O3".into())));
+    let effects = open_with_same_faults(&mut model, "O3");
     assert!(effects.iter().any(|effect| matches!(effect, Effect::PushFragment(_))));
     assert_eq!(&*view(&model).header.id, "O3");
     assert_eq!(faults(&model), ["crash after Shop.commit.1 restart 5s"]);
@@ -91,7 +89,7 @@ fn a_fault_on_a_step_that_does_not_exist_is_kept_as_not_reached() {
     let shop = lane(&view(&model), "Shop").0;
     update(&mut model, TimelineMessage::PutMarker { lane: shop, point: 4 });
     assert_eq!(faults(&model), ["crash after Shop.publish-events.1 restart 5s"]);
-    update(&mut model, Command::Open(Opening::Variant("O3".into())));
+    open_with_same_faults(&mut model, "O3");
     let view = view(&model);
     assert_eq!(view.timeline.markers, []);
     let texts: Vec<&str> = view
@@ -105,7 +103,7 @@ fn a_fault_on_a_step_that_does_not_exist_is_kept_as_not_reached() {
         ["This design has no Shop.publish-events. Did not happen: Shop crashes after the publish to events"]
     );
     assert_eq!(faults(&model), ["crash after Shop.publish-events.1 restart 5s"]);
-    update(&mut model, Command::Open(Opening::Variant("O1".into())));
+    open_with_same_faults(&mut model, "O1");
     assert_eq!(
         marker(&crashpoint::app::view(&model)).now,
         4,
@@ -125,7 +123,7 @@ fn undo_and_redo_cover_every_change() {
         },
     );
     let second = model.session.text.clone();
-    update(&mut model, Command::Open(Opening::Variant("O3".into())));
+    open_with_same_faults(&mut model, "O3");
     let third = model.session.text.clone();
     update(&mut model, Command::Undo);
     assert_eq!(model.session.text, second);
@@ -213,7 +211,7 @@ fn opening_another_design_asks_before_it_replaces_edited_text() {
     let mut model = open_at("");
     let typed = model.session.text.replace("120", "99");
     update(&mut model, Command::EditText(typed.as_str().into()));
-    update(&mut model, Command::Open(Opening::Variant("O3".into())));
+    open_with_same_faults(&mut model, "O3");
     assert_eq!(*model.session.text, *typed);
     let yes = view(&model).notices[0].actions[0].message.clone();
     update(&mut model, yes);

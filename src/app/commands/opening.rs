@@ -3,7 +3,7 @@
 use super::{execute, execute_all, send};
 use crate::app::core::carried;
 use crate::app::core::command::{Command, Effect, Opening};
-use crate::app::core::design_text::{same_design, scenario_id, with_faults_of};
+use crate::app::core::design_text::{same_design, scenario_id};
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::presets;
 use crate::app::core::session::{AddressChange, NoticeKind, Session, Tab};
@@ -77,13 +77,6 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
     match opening {
         Opening::Preset(id) => model.session.open(presets::text(&id).unwrap_or_default().into()),
         Opening::Design(text) => model.session.open(text),
-        Opening::Variant(id) => {
-            let selected = session.selected;
-            let design = presets::text(&id).unwrap_or_default();
-            let text = with_faults_of(&session.loaded.text, design);
-            model.session.open(text.into());
-            execute(model, Command::Select(selected), effects);
-        }
         Opening::Lesson(step) => {
             let commands = lesson::open(&mut model.lesson, &step, session);
             execute_all(model, commands, effects);

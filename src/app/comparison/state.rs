@@ -290,7 +290,7 @@ impl ComparisonState {
 /// The open design and those it names.
 fn named(loaded: &LoadedScenario) -> Vec<Rc<str>> {
     let others = other_designs(&loaded.scenario).into_iter();
-    let others = others.map(|(preset, _)| Rc::from(preset.text));
+    let others = others.map(|preset| Rc::from(preset.text));
     std::iter::once(loaded.text.clone())
         .chain(others)
         .take(DESIGNS_MAX)

@@ -9,7 +9,7 @@ use crate::app::editor::component::Editor;
 use crate::app::fault_search::{self, component::FaultSearch};
 use crate::app::import::{self, component::Diagram, component::Reading};
 use crate::app::picker::component::{About, Help};
-use crate::app::result::component::{Why, alternatives};
+use crate::app::result::component::Why;
 use crate::app::run_view::component::EventList;
 use crate::app::switches::SwitchesMessage;
 use crate::app::ui::browser;
@@ -88,7 +88,6 @@ fn content(view: &View, send: &Senders) -> Option<Html> {
                     <p hidden={view.header.about.is_empty()}>{ &view.header.about }{ " " }{ crate::app::picker::component::cure_link(language, &view.header, ask) }</p>
                     <About {language} header={view.header.clone()} />
                 </div>
-                { alternatives(&view.alternatives, ask) }
             </div>
         },
         playback::TAB => html! { <EventList key="events" events={view.events.clone()} {ask} /> },

@@ -8,7 +8,7 @@ use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
 use crate::catalog::challenges;
-use crate::catalog::scenarios::{self, DesignNumber, Preset};
+use crate::catalog::scenarios::{self, Preset};
 use crate::model::program::FaultKind;
 use crate::model::program::{FindingKind, Scenario, SentencePart};
 use std::cell::OnceCell;
@@ -246,7 +246,7 @@ impl SearchTexts {
 }
 
 /// The designs that a scenario names as its variants, without its own. Presets that differ only in faults are listed once.
-pub fn other_designs(scenario: &Scenario) -> Vec<(&'static Preset, Option<DesignNumber>)> {
+pub fn other_designs(scenario: &Scenario) -> Vec<&'static Preset> {
     let numbers = scenarios::design_numbers();
     let first = |id: &str| numbers.get(id).map(|number| number.first);
     let mut known: Vec<&str> = first(&scenario.id).into_iter().collect();
@@ -255,10 +255,7 @@ pub fn other_designs(scenario: &Scenario) -> Vec<(&'static Preset, Option<Design
         let preset = first(id).and_then(scenarios::find).or_else(|| scenarios::find(id));
         if let Some(preset) = preset.filter(|preset| !known.contains(&preset.id)) {
             known.push(preset.id);
-            designs.push((
-                preset,
-                numbers.get(preset.id).copied().filter(|number| number.points > 0),
-            ));
+            designs.push(preset);
         }
     }
     designs

@@ -11,8 +11,6 @@ use std::rc::Rc;
 pub enum Opening {
     /// A preset or an exercise as it is written.
     Preset(Name),
-    /// Another design of the same problem, with the reader's fault lines.
-    Variant(Name),
     Link(SharedScenario),
     /// A compared design, with its fault lines.
     Design(Rc<str>),

@@ -18,11 +18,9 @@ use crate::model::draft::Draft;
 use std::rc::Rc;
 use yew::prelude::*;
 
-mod alternatives;
 mod changes;
 mod why;
 
-pub use alternatives::alternatives;
 pub use changes::changes;
 pub use why::Why;
 

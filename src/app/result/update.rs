@@ -1,7 +1,6 @@
 //! The selected finding, and changes that the page offers.
 
 use super::advice::{AdviceAction, AdviceState};
-use super::alternatives::AlternativesState;
 use super::changes::{ChangesState, ChangesView, DIALOG};
 use super::design::{DesignState, is_broken};
 use super::doubt_run::DoubtRun;
@@ -22,7 +21,6 @@ pub struct ResultState {
     /// The text that the finding belongs to.
     text: Rc<str>,
     pub advice: AdviceState,
-    pub alternatives: AlternativesState,
     pub changes: ChangesState,
     pub design: DesignState,
     /// The text after the last accepted offer, and its new lines.
@@ -46,7 +44,6 @@ impl Default for ResultState {
             finding: 0,
             text: "".into(),
             advice: AdviceState::default(),
-            alternatives: AlternativesState::default(),
             changes: ChangesState::default(),
             design: DesignState::default(),
             changed: Default::default(),
@@ -58,7 +55,7 @@ impl Default for ResultState {
 impl ResultState {
     /// True while work is left that comes before the previews.
     pub fn is_pending(&self, session: &Session) -> bool {
-        self.advice.is_pending(session) || self.design.is_urgent(session) || self.alternatives.is_pending(session)
+        self.advice.is_pending(session) || self.design.is_urgent(session)
     }
 
     /// Computes one slice. Advice that takes several waits for the count of crash points.
@@ -68,8 +65,6 @@ impl ResultState {
             self.advice.compute(session);
         } else if needs_count {
             self.design.advance();
-        } else {
-            self.alternatives.compute(session);
         }
     }
 

@@ -5,28 +5,13 @@ use crate::selectors::{CAN_UNDO, LOST, MARKERS, SCENARIO, VERDICT, preset};
 use serde_json::json;
 
 #[test]
-fn switching_to_a_variant_keeps_the_crash() {
-    with_page(async |page| {
-        page.open("").await;
-        page.becomes(VERDICT, LOST).await;
-        page.open_panel("why").await;
-        page.click("[data-variant=O3]").await;
-        page.becomes(SCENARIO, "O3").await;
-        page.becomes(MARKERS, json!(["Shop crashes after the commit"])).await;
-        page.becomes(VERDICT, "Healthy. Every saved order has exactly one event.")
-            .await;
-    });
-}
-
-#[test]
 fn browser_back_and_forward_switch_scenarios() {
     with_page(async |page| {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
         let address = page.fragment().await;
-        page.open_panel("why").await;
-        page.click("[data-variant=O3]").await;
-        page.becomes(SCENARIO, "O3").await;
+        page.click(".story-next").await;
+        page.becomes(SCENARIO, "O2").await;
         let other = page.fragment().await;
         assert_ne!(other, address);
         page.client.back().await.expect("the page before");
@@ -34,7 +19,7 @@ fn browser_back_and_forward_switch_scenarios() {
         page.becomes(VERDICT, LOST).await;
         page.becomes("location.hash", address).await;
         page.run("history.forward()").await;
-        page.becomes(SCENARIO, "O3").await;
+        page.becomes(SCENARIO, "O2").await;
         page.becomes("location.hash", other).await;
     });
 }
@@ -47,9 +32,8 @@ fn browser_back_restores_the_markers() {
         page.key_on_marker("ArrowLeft").await;
         page.becomes(MARKERS, json!(["Shop crashes after the insert into orders"]))
             .await;
-        page.open_panel("why").await;
-        page.click("[data-variant=O3]").await;
-        page.becomes(SCENARIO, "O3").await;
+        page.click(".story-next").await;
+        page.becomes(SCENARIO, "O2").await;
         page.client.back().await.expect("the page before");
         page.becomes(SCENARIO, "O1").await;
         page.becomes(MARKERS, json!(["Shop crashes after the insert into orders"]))

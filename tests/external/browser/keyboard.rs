@@ -295,12 +295,15 @@ fn the_whole_task_takes_at_most_25_keys() {
 fn the_focus_stays_near_a_button_that_disappears() {
     with_page(async |page| {
         page.open("").await;
-        page.open_panel("why").await;
-        page.wait_until("document.querySelector('[data-variant=O3]')").await;
-        page.focus("[data-variant=O3]").await;
+        page.focus(".story-next").await;
         page.keys(&["Enter"]).await;
-        page.becomes(SCENARIO, "O3").await;
+        page.becomes(SCENARIO, "O2").await;
+        page.focus(".story-previous").await;
+        page.keys(&["Enter"]).await;
+        page.becomes(SCENARIO, "O1").await;
         page.becomes(FOCUS_LOST, false).await;
+        page.press("Undo").await;
+        page.becomes(SCENARIO, "O2").await;
         page.focus("button[aria-label=Undo]").await;
         page.keys(&["Enter"]).await;
         page.becomes(SCENARIO, "O1").await;

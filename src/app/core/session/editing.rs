@@ -50,7 +50,7 @@ impl Session {
 
     /// Whether something may be opened now. Says what is missing, and asks before typed edits are replaced.
     pub fn may_open(&mut self, opening: &Opening) -> bool {
-        if let Opening::Preset(id) | Opening::Variant(id) = opening
+        if let Opening::Preset(id) = opening
             && presets::text(id).is_none()
         {
             self.notify(NoticeKind::UnknownPreset(id.clone()));
@@ -60,7 +60,7 @@ impl Session {
             Opening::Link(shared) | Opening::Prediction(shared) => (Some(&shared.text), true),
             Opening::Lesson(_) => (None, true),
             Opening::Comparison(compared) => (compared.texts.get(compared.open), true),
-            Opening::Preset(_) | Opening::Variant(_) | Opening::Design(_) => (None, false),
+            Opening::Preset(_) | Opening::Design(_) => (None, false),
         };
         if !self.unsaved || linked.is_some_and(|linked| **linked == *self.text) {
             return true;

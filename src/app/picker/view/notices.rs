@@ -128,7 +128,7 @@ fn actions(session: &Session, notice: &Notice) -> Vec<NoticeAction> {
 
 fn title(session: &Session, opening: &Opening) -> String {
     match opening {
-        Opening::Preset(id) | Opening::Variant(id) => {
+        Opening::Preset(id) => {
             let entry = session.presets.iter().find(|entry| *entry.preset.id == **id);
             let title = entry.and_then(|entry| in_language(&entry.summary().title, session.language));
             let challenge =
