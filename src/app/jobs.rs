@@ -80,11 +80,6 @@ const JOBS: &[Job] = &[
         is_pending: |model| model.result.design.seeks_doubts(),
         advance: |model, _| model.result.design.advance(),
     },
-    // The switch that helps most.
-    Job {
-        is_pending: |model| model.switches.needs_trials(&model.session),
-        advance: |model, _| model.switches.advance_trials(&model.session),
-    },
     // The check of a trainer's lesson.
     Job {
         is_pending: |model| model.lesson.is_checking(),

@@ -1,4 +1,4 @@
-//! The switches and numbers of a design, one beside the title and the others behind *Design*, and the tray of the open one: what each choice or value leads to.
+//! The switches and numbers of a design behind *Design*, that of a story beside its title, and the tray of the open one: what each choice or value leads to.
 //!
 //! The row is found once for each design, not for each place of a fault. Outcomes are computed in slices, only for the open tray, and
 //! never during a drag.

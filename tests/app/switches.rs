@@ -101,14 +101,16 @@ fn a_story_has_its_own_switch_beside_the_title_also_after_it_was_used() {
 }
 
 #[test]
-fn an_own_flow_has_the_switch_that_helps_most_beside_the_title() {
-    // The inbox is first in the order of switches, and is not the cure for the two payments.
-    for (id, kind) in [("I1", "inbox"), ("P2", "key"), ("P5", "key")] {
-        let own = scenarios::find(id)
-            .unwrap()
-            .text
-            .replace(&format!("scenario {id}"), "scenario mine");
-        assert_eq!(featured(&mut text(&own)), [kind], "{id}");
+fn only_a_story_has_a_switch_beside_the_title() {
+    for id in crashpoint::app::picker::patterns::PATTERNS.iter().flat_map(|pattern| pattern.stories) {
+        assert_eq!(featured(&mut preset(id)).len(), 1, "{id}");
+    }
+
+    let story = scenarios::find("I1").expect("a story").text;
+    let mine = text(&story.replace("scenario I1", "scenario mine"));
+    for mut model in [mine, preset("O13")] {
+        assert_eq!(featured(&mut model), [""; 0]);
+        assert!(!entries(&mut model).is_empty(), "*Design* has them");
     }
 }
 

@@ -51,8 +51,6 @@ pub struct Choices {
     /// Those of the first choices.
     pub(crate) outcomes: Vec<ChoiceOutcome>,
     check: Option<StagedCheck>,
-    /// For outcomes that are not shown, the sweep is enough.
-    stage: CheckStage,
 }
 
 impl Choices {
@@ -64,14 +62,6 @@ impl Choices {
             found: None,
             outcomes: Vec::new(),
             check: None,
-            stage: CheckStage::Whole,
-        }
-    }
-
-    pub fn only_counted(self) -> Choices {
-        Choices {
-            stage: CheckStage::Sweep,
-            ..self
         }
     }
 
@@ -92,7 +82,7 @@ impl Choices {
                 .outcomes
                 .extend(self.check.is_none().then_some(ChoiceOutcome::Impossible));
         };
-        if !job.advance(self.stage, SLICE) {
+        if !job.advance(CheckStage::Whole, SLICE) {
             self.check = Some(job);
             return;
         }

@@ -1,5 +1,6 @@
 //! The switches and numbers of a design, and their order.
 
+use super::featured::featured_key;
 use crate::analysis::bound::{self, Number, NumberKind};
 use crate::analysis::edits::switches::{self, Switch, SwitchKind};
 use crate::app::core::design_controls::Offered;
@@ -13,6 +14,8 @@ pub struct SwitchRow {
     pub text: Rc<str>,
     /// From left to right.
     pub entries: Vec<SwitchEntry>,
+    /// The key of the entry beside the title.
+    pub featured: Option<String>,
 }
 
 #[derive(Debug)]
@@ -46,40 +49,18 @@ const PLACES: [SwitchEntryKind; 12] = [
     SwitchEntryKind::Switch(SwitchKind::Broker),
 ];
 
-/// The order in which entries are chosen to stand beside the title: the patterns first, the product last.
-const PRIORITIES: [SwitchEntryKind; 12] = [
-    SwitchEntryKind::Switch(SwitchKind::Inbox),
-    SwitchEntryKind::Switch(SwitchKind::Outbox),
-    SwitchEntryKind::Switch(SwitchKind::Mark),
-    SwitchEntryKind::Switch(SwitchKind::Ack),
-    SwitchEntryKind::Switch(SwitchKind::Locks),
-    SwitchEntryKind::Switch(SwitchKind::Key),
-    SwitchEntryKind::Switch(SwitchKind::Renew),
-    SwitchEntryKind::Limit,
-    SwitchEntryKind::Lease,
-    SwitchEntryKind::Switch(SwitchKind::Instances),
-    SwitchEntryKind::OtherNumber,
-    SwitchEntryKind::Switch(SwitchKind::Broker),
-];
-
 impl SwitchRow {
     pub fn of(loaded: &LoadedScenario) -> SwitchRow {
         let (text, scenario) = (&loaded.text, &loaded.scenario);
         let switches = switches::switches(text, scenario).into_iter().map(SwitchEntry::Switch);
         let numbers = bound::numbers(text, scenario).into_iter().map(SwitchEntry::Number);
         let mut entries: Vec<SwitchEntry> = switches.chain(numbers).collect();
-        entries.sort_shared_by_key(|entry| entry.rank(&PLACES));
+        entries.sort_shared_by_key(SwitchEntry::place);
         SwitchRow {
             text: text.clone(),
+            featured: featured_key(text, entries.iter().map(SwitchEntry::key)),
             entries,
         }
-    }
-
-    /// The entries by [`PRIORITIES`].
-    pub fn ranked(&self) -> Vec<&SwitchEntry> {
-        let mut ranked: Vec<&SwitchEntry> = self.entries.iter().collect();
-        ranked.sort_shared_by_key(|entry| entry.rank(&PRIORITIES));
-        ranked
     }
 
     pub fn offered<'r>(&'r self, offered: &Offered) -> Vec<&'r SwitchEntry> {
@@ -113,9 +94,9 @@ impl SwitchEntry {
         }
     }
 
-    fn rank(&self, order: &[SwitchEntryKind]) -> usize {
-        let own = self.kind();
-        order.iter().position(|kind| *kind == own).unwrap_or(order.len())
+    fn place(&self) -> usize {
+        let kind = self.kind();
+        PLACES.iter().position(|placed| *placed == kind).unwrap_or(PLACES.len())
     }
 
     fn is_in(&self, offered: &Offered) -> bool {

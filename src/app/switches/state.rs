@@ -1,10 +1,8 @@
 //! The row, the open tray, and the slider under the pointer.
 
 use super::choices::Choices;
-use super::featured::Featured;
 use super::row::{SwitchEntry, SwitchRow};
 use super::slider::Slider;
-use crate::analysis::search::KeptChecks;
 use crate::app::core::design_controls::Offered;
 use crate::app::core::design_text::same_design;
 use crate::app::core::kept::DocumentId;
@@ -21,9 +19,6 @@ pub struct SwitchesState {
     /// Key of the entry whose tray is open.
     pub(super) open: Option<String>,
     pub(super) tray: Option<Tray>,
-    pub(super) featured: Option<Featured>,
-    /// The featured entry is that of an earlier document.
-    is_featured_stale: bool,
     /// *Design* is open.
     pub(super) shows_all: bool,
     /// The value that is previewed while a pointer holds the slider.
@@ -56,35 +51,8 @@ impl SwitchesState {
     }
 
     pub fn find_row(&mut self, session: &Session) {
-        let row = SwitchRow::of(&session.loaded);
-        // A switch stays in its place after it has been used.
-        let is_there = |own: &Featured| row.entries.iter().any(|entry| entry.key() == own.key);
-        match self
-            .featured
-            .as_mut()
-            .filter(|own| !self.is_featured_stale && is_there(own))
-        {
-            Some(featured) => featured.settle(),
-            None => self.featured = Featured::of(&row, &session.loaded),
-        }
-        (self.row, self.is_row_current, self.is_featured_stale) = (Some(Rc::new(row)), true, false);
-    }
-
-    /// True while the switch that helps most is being looked for.
-    pub fn needs_trials(&self, session: &Session) -> bool {
-        let controls = session.controls();
-        let is_shown = controls.shows_outcomes && controls.offered == Offered::All && !session.is_embedded;
-        is_shown && self.featured.as_ref().is_some_and(Featured::is_pending)
-    }
-
-    /// Computes one slice of the trials. They end when the reader opens a switch, which must not be replaced then.
-    pub fn advance_trials(&mut self, session: &Session) {
-        match &mut self.featured {
-            Some(featured) if self.open.is_some() || self.shows_all => featured.settle(),
-            // Trials bypass the session's cache, because they would evict the user's designs.
-            Some(featured) => featured.advance(&KeptChecks::new(session.checks.limits)),
-            None => {}
-        }
+        self.row = Some(Rc::new(SwitchRow::of(&session.loaded)));
+        self.is_row_current = true;
     }
 
     /// Computes one slice of the outcomes.
@@ -108,10 +76,7 @@ impl SwitchesState {
         {
             (self.open, self.tray, self.shows_all) = (None, None, false);
         }
-        self.is_featured_stale |= seen.as_ref().is_none_or(|(document, ..)| *document != session.document);
-        if self.is_featured_stale {
-            self.is_row_current = false;
-        } else if seen.is_none_or(|(_, _, before)| !Rc::ptr_eq(&before, text)) {
+        if seen.is_none_or(|(_, _, before)| !Rc::ptr_eq(&before, text)) {
             self.is_row_current = self.row.as_ref().is_some_and(|row| same_design(&row.text, text));
         }
         if let Offered::Number(key) = offered {

@@ -89,6 +89,7 @@ fn row(state: &SwitchesState, session: &Session) -> Option<RowView> {
         return None;
     }
     let is_task = *offered != Offered::All;
+    let featured = state.row.as_ref().and_then(|row| row.featured.as_ref());
     let entry = |entry: &&SwitchEntry| {
         let (label, value) = match entry {
             SwitchEntry::Switch(switch) => (switch.label(language), switch.current().label(language)),
@@ -98,7 +99,7 @@ fn row(state: &SwitchesState, session: &Session) -> Option<RowView> {
         EntryView {
             is_open: state.open.as_ref() == Some(&key),
             is_folded: !is_task && entries.len() > UNFOLDED_MAX && entry.is_tuning(),
-            is_featured: !is_task && state.featured.as_ref().is_some_and(|own| own.key == key),
+            is_featured: !is_task && featured == Some(&key),
             key,
             label,
             value,
