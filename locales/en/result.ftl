@@ -26,8 +26,7 @@ broken-without-fault = The run breaks the promise in line { $line } without any 
 correct-promise = Correct the promise
 add-promise = Add a promise about { $about }
 still-running = Still running: { $events } events so far.
-# Arguments: $time, $until
-stopped-until = Stopped after { $time } (until { $until }).
+stopped-after = Stopped after { $time }.
 # Arguments: $events, $time
 stopped-at-limit = Stopped at the limit of a run: { $events } events, { $time }.
 stopped-endless = Stopped after { $time }, because the run only repeats itself.

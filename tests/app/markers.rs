@@ -261,3 +261,13 @@ fn markers_that_do_not_exist_change_nothing() {
         assert_eq!(model.session.text, before, "{message:?}");
     }
 }
+
+#[test]
+fn the_list_of_faults_begins_with_the_common_ones() {
+    let shown = view(&preset("O10"));
+    let choices = &shown.timeline.fault_filter.choices;
+    let common = choices.iter().filter(|choice| choice.is_common);
+    let names: Vec<&str> = common.map(|choice| choice.value.as_str()).collect();
+    assert_eq!(names, ["crash", "pause", "lose-reply", "down rabbit"]);
+    assert!(choices.len() > 2 * names.len());
+}

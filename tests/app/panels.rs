@@ -154,12 +154,12 @@ fn an_endless_run_is_stopped_at_its_limit() {
 }
 
 #[test]
-fn a_stopped_run_has_a_notice() {
+fn a_run_that_ends_where_its_text_says_has_no_notice() {
     let model = text(
         "scenario Endless\n  until 1min\n\ndatabase d\n  table t (id int primary key)\n\nservice S on d\n  every 1s\n    insert into t (id) values (1)\n    on duplicate done\n\npromise no d.t where id = 2\n",
     );
-    let ended = view(&model).verdict.ended.clone();
-    assert_eq!(ended.as_deref(), Some("Stopped after 60 s (until 1min)."));
+    assert_eq!(model.session.loaded.run.trace.ended_at, 60_000);
+    assert_eq!(view(&model).verdict.ended, None);
 }
 
 #[test]

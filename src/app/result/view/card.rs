@@ -15,7 +15,6 @@ use crate::app::result::design::{DesignOutcome, is_broken};
 use crate::app::run_view::ViewContext;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language, duration, grouped};
-use crate::base::value::Duration;
 use crate::engine::simulation::trace::Ended;
 use crate::model::draft::Draft;
 use crate::model::program::FindingKind;
@@ -46,7 +45,7 @@ pub struct VerdictView {
     pub promises: Vec<PromiseView>,
     /// The counts of all promises in words: "1 order → 1 event."
     pub numbers: String,
-    /// "Stopped after 60 s (until 1min)."; none for a run that came to rest.
+    /// "Stopped after 60 s."; none for a run that came to rest, or ended where its text says.
     pub ended: Option<String>,
     pub design: DesignView,
     pub action: CardAction,
@@ -300,9 +299,9 @@ fn ended(context: &ViewContext<'_>) -> Option<String> {
         (Ended::Rest, _) => return None,
         (_, Some(long_run)) => texts::still_running(language, &grouped(events.max(long_run.events().into()), language)),
         (Ended::Until, None) if story::is_over(trace, &context.run.assessment) => return None,
-        (Ended::Until, None) => {
-            texts::stopped_until(language, &duration(trace.ended_at, language), &Duration(trace.ended_at))
-        }
+        // The text has set this end with `until`.
+        (Ended::Until, None) if context.program.settings.end_by_timers.is_none() => return None,
+        (Ended::Until, None) => texts::stopped_after(language, &duration(trace.ended_at, language)),
         (Ended::Bound, None) if trace.last.is_endless() => {
             texts::stopped_endless(language, &duration(trace.ended_at, language))
         }

@@ -89,7 +89,11 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
             <div id={FAULT_KINDS} class="dropdown fault-kinds" popover="auto" role="group" aria-label={texts::add_fault(*language)}>
                 <ul class="fault-placed" hidden={props.placed.is_empty()}>{ for props.placed.iter().map(removable) }</ul>
                 <p>{ texts::fault_lands(*language) }</p>
-                <div>{ for choices.iter().map(kind) }</div>
+                <div>{ for choices.iter().filter(|choice| choice.is_common).map(kind) }</div>
+                <details class="fault-more">
+                    <summary>{ texts::show_more(*language) }</summary>
+                    <div>{ for choices.iter().filter(|choice| !choice.is_common).map(kind) }</div>
+                </details>
             </div>
             <button type="button" class="fault-spare" hidden={props.spare.is_empty()} title={spare} aria-label={spare} {onpointerdown} {onclick}>
                 <Icon drawing={bolt} />

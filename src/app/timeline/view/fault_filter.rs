@@ -6,6 +6,7 @@ use crate::app::core::lanes::LaneOwner;
 use crate::app::core::session::MarkerId;
 use crate::base::texts;
 use crate::engine::simulation::FaultFilter;
+use crate::model::program::{FaultKind, Party, Program};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultFilterView {
@@ -28,6 +29,8 @@ pub struct FaultFilterOption {
     pub value: String,
     pub label: String,
     pub chosen: bool,
+    /// The list of *+ Fault* has it before "more".
+    pub is_common: bool,
 }
 
 /// The counts are those of the dots, so in an excerpt they begin with the names of the `followed` items.
@@ -42,6 +45,7 @@ pub(super) fn view(context: &TimelineContext<'_>, followed: &str) -> FaultFilter
         value: filter.name(),
         label: context.describe_filter(&filter),
         chosen: filter == *present,
+        is_common: is_common(&filter, context.program),
         filter,
     };
     let is_covered = context.session.cover.hides_design();
@@ -64,6 +68,17 @@ pub(super) fn view(context: &TimelineContext<'_>, followed: &str) -> FaultFilter
         } else {
             scoped(other_kind(context))
         },
+    }
+}
+
+/// True for the faults that the patterns are made for: a crash, a pause, a lost reply, and a broker that is down.
+fn is_common(filter: &FaultFilter, program: &Program) -> bool {
+    let party = filter.party.as_ref().and_then(|name| program.party(name));
+    match filter.kind {
+        FaultKind::Crash => *filter == FaultFilter::CRASH,
+        FaultKind::Pause | FaultKind::LoseReply => true,
+        FaultKind::Down => matches!(party, Some(Party::Broker(_))),
+        _ => false,
     }
 }
 
