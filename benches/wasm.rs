@@ -234,6 +234,7 @@ fn opened(preset: &Preset) -> Model {
         fragment: String::new(),
         bests: std::collections::BTreeMap::new(),
         invalid_edit: None,
+        refused_edit: None,
         first_drag_done: true,
     };
     let (mut model, _) = app::open(&start);

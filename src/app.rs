@@ -124,7 +124,7 @@ pub fn open(start: &StartOptions) -> (Model, Vec<Effect>) {
         comparison: comparison::ComparisonState::default(),
         fault_search: fault_search::FaultSearchState::default(),
         lesson: lesson::LessonState::new(start.bests.clone()),
-        saved: saved::SavedState::new(start.invalid_edit.clone()),
+        saved: saved::SavedState::new(start),
         import: import::ImportState::default(),
         share_menu: share_menu::ShareMenuState::default(),
         following: following::FollowingState::default(),

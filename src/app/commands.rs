@@ -131,6 +131,7 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
             Err(error) => model.session.notify(NoticeKind::NoLink(error)),
         },
         Command::Kept => session.unsaved = false,
+        Command::NotKept => session.unsaved = true,
         Command::Copied(true) => {
             session.copied = true;
             session.unsaved = false;

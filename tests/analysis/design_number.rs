@@ -72,6 +72,7 @@ fn opened(id: &str) -> app::Model {
         first_drag_done: true,
         bests: BTreeMap::new(),
         invalid_edit: None,
+        refused_edit: None,
     };
     let (mut model, _) = app::open(&start);
     app::update(&mut model, Command::Open(Opening::Preset(id.into())));

@@ -84,6 +84,7 @@ fn start_at(fragment: &str) -> StartOptions {
         first_drag_done: false,
         bests: BTreeMap::new(),
         invalid_edit: None,
+        refused_edit: None,
     }
 }
 

@@ -39,6 +39,7 @@ fn missing_promises_are_offered_on_the_page_as_it_opens() {
         first_drag_done: false,
         bests: BTreeMap::new(),
         invalid_edit: None,
+        refused_edit: None,
     };
     let (mut model, mut effects) = open(&start);
     while effects.contains(&Effect::NextSliceSoon) {

@@ -560,3 +560,78 @@ fn a_pasted_chat_answer_gives_its_scenario() {
         assert_eq!(&*tab.model.session.text, THEIRS, "{notation}");
     }
 }
+
+#[test]
+fn nothing_is_asked_after_an_edit_that_was_taken_back() {
+    for room in [0, 9] {
+        for undo in [true, false] {
+            let browser = browser(room);
+            let mut tab = Tab::open(&browser, "");
+            tab.replace("120", "99");
+            match undo {
+                true => _ = tab.send(Command::Undo),
+                false => tab.replace("99", "120"),
+            }
+            tab.send(Command::Open(Opening::Preset("O3".into())));
+            assert_eq!(&*view(&tab.model).header.id, "O3", "{:?}", tab.notices());
+        }
+    }
+}
+
+/// Edits the first story in a full storage. Returns what the tab starts with after a reload.
+fn start_after_refused_edit(browser: &RefCell<Browser>) -> StartOptions {
+    let mut tab = Tab::open(browser, "");
+    let text = tab.model.session.text.replace("120", "99");
+    let effects = tab.send(Command::EditText(text.into()));
+    let refused_edit = effects.into_iter().find_map(|effect| match effect {
+        Effect::Store(Preference::RefusedEdit(edit)) => edit,
+        _ => None,
+    });
+    StartOptions {
+        refused_edit,
+        ..start_at(&tab.model.session.link)
+    }
+}
+
+fn reloaded<'a>(browser: &'a RefCell<Browser>, start: &StartOptions) -> Tab<'a> {
+    let (model, effects) = crashpoint::app::open(start);
+    let mut tab = Tab { model, browser };
+    for effect in effects {
+        if let Effect::Storage(request) = effect {
+            tab.answer(request);
+        }
+    }
+    tab
+}
+
+#[test]
+fn a_refused_edit_is_still_reported_after_a_reload() {
+    let browser = browser(0);
+    let mut tab = reloaded(&browser, &start_after_refused_edit(&browser));
+    assert!(tab.notices()[0].contains("does not store"), "{:?}", tab.notices());
+    tab.send(Command::Open(Opening::Preset("O3".into())));
+    assert!(tab.model.session.text.contains("99"), "it asks first");
+}
+
+#[test]
+fn a_refused_edit_is_kept_after_a_reload_if_there_is_room_again() {
+    let browser = browser(0);
+    let start = start_after_refused_edit(&browser);
+    browser.borrow_mut().room = 1;
+    let tab = reloaded(&browser, &start);
+    assert_eq!(tab.notices(), [""; 0]);
+    assert_eq!(texts(&browser), [&*tab.model.session.text]);
+}
+
+#[test]
+fn a_chat_answer_with_a_diagram_and_a_scenario_opens_the_scenario() {
+    let diagram = "```mermaid\nsequenceDiagram\nA->>B: hi\n```\n";
+    let scenario = format!("```text\n{THEIRS}```\n");
+    for answer in [format!("Flow:\n{diagram}Text\n{scenario}"), format!("Text\n{scenario}Flow:\n{diagram}")] {
+        let browser = browser(9);
+        let mut tab = Tab::open(&browser, "");
+        tab.send(SavedMessage::OpenFiles(vec![answer]));
+        assert_eq!(&*tab.model.session.text, THEIRS);
+        assert_eq!(texts(&browser), [THEIRS]);
+    }
+}

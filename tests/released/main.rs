@@ -62,5 +62,6 @@ fn start_at(address: &str) -> StartOptions {
         first_drag_done: false,
         bests: BTreeMap::new(),
         invalid_edit: None,
+        refused_edit: None,
     }
 }

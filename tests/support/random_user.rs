@@ -33,6 +33,7 @@ pub fn front_page(language: Language) -> Model {
         first_drag_done: true,
         bests: Default::default(),
         invalid_edit: None,
+        refused_edit: None,
     };
     open(&start).0
 }

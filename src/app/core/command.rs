@@ -103,6 +103,8 @@ pub enum Command {
     Share,
     /// The browser keeps the open text, so it may be replaced without a question.
     Kept,
+    /// The storage has refused the open text.
+    NotKept,
     /// The browser copied the link (or could not).
     Copied(bool),
     /// The scenario or its faults have changed: write the link to the address bar.
@@ -212,4 +214,6 @@ pub enum Preference {
     /// The key of a lesson's step, and how it was done. `None` forgets it.
     Step(String, Option<&'static str>),
     LargeType(bool),
+    /// The edit that the storage has refused. It is remembered only while the tab is open. `None` forgets it.
+    RefusedEdit(Option<Rc<str>>),
 }

@@ -320,4 +320,6 @@ pub struct StartOptions {
     /// Fewest changes with which each exercise was solved.
     pub bests: BTreeMap<String, u32>,
     pub invalid_edit: Option<InvalidEdit>,
+    /// The edit that the storage refused before this tab was loaded again.
+    pub refused_edit: Option<Rc<str>>,
 }

@@ -1,12 +1,12 @@
 //! Tracks the saved scenarios, and the changes that are not written yet.
 
 use super::replacement::{is_emptied, is_other_scenario};
-use crate::app::core::command::{Command, Effect};
+use crate::app::core::command::{Command, Effect, Preference};
 use crate::app::core::design_text::same_design;
 use crate::app::core::kept::{DocumentId, InvalidEdit, KeptKey, KeptScenario, StorageAnswer, StorageRequest};
 use crate::app::core::presets::{self, PresetSummary};
 use crate::app::core::scenario::bare;
-use crate::app::core::session::{NoticeKind, Overlay, Session};
+use crate::app::core::session::{NoticeKind, Overlay, Session, StartOptions};
 use crate::base::texts::Language;
 use crate::export::title::Title;
 use std::cell::OnceCell;
@@ -23,6 +23,8 @@ pub struct SavedState {
     is_picker_open: bool,
     /// The reader has been told that the storage refuses texts.
     is_refused: bool,
+    /// The edit that the storage refused before this tab was loaded again.
+    refused_edit: Option<Rc<str>>,
     /// As an earlier version of the page has stored it.
     invalid_edit: Option<InvalidEdit>,
     /// The last text that was pasted over the whole editor, until it is written.
@@ -104,10 +106,15 @@ fn kept_as(text: &str, scenarios: &[SavedScenario], edit: Option<&InvalidEdit>) 
     saved.map(|saved| saved.kept.clone())
 }
 
+fn remember_refused(edit: Option<Rc<str>>) -> Command {
+    Command::Do(Effect::Store(Preference::RefusedEdit(edit)))
+}
+
 impl SavedState {
-    pub fn new(invalid_edit: Option<InvalidEdit>) -> SavedState {
+    pub fn new(start: &StartOptions) -> SavedState {
         SavedState {
-            invalid_edit,
+            invalid_edit: start.invalid_edit.clone(),
+            refused_edit: start.refused_edit.clone(),
             ..SavedState::default()
         }
     }
@@ -124,7 +131,17 @@ impl SavedState {
         let list = is_listed.then_some(StorageRequest::List);
         let write = self.sync_document(session);
         let requests = list.into_iter().chain(write);
-        requests.map(Effect::Storage).map(Command::Do).collect()
+        let mut commands: Vec<Command> = requests.map(Effect::Storage).map(Command::Do).collect();
+        if session.unsaved && self.is_as_opened(session) {
+            commands.push(Command::Kept);
+        }
+        commands
+    }
+
+    /// True if all edits of the open document are undone, so that nothing is left to keep.
+    fn is_as_opened(&self, session: &Session) -> bool {
+        let document = self.documents.get(&session.document);
+        document.is_some_and(|document| same_design(&document.opened, &session.text))
     }
 
     /// The next text of this document comes from a file, and counts as opened. What was kept of it stays as it is.
@@ -139,9 +156,12 @@ impl SavedState {
 
     fn sync_document(&mut self, session: &Session) -> Option<StorageRequest> {
         let text = &session.text;
+        // The address has brought the refused edit back. It counts as typed again, so it is written or reported.
+        let is_refused_edit = self.refused_edit.take().is_some_and(|edit| edit == *text);
+        let opened = if is_refused_edit { "".into() } else { text.clone() };
         let document = self.documents.entry(session.document).or_insert_with(|| SavedDocument {
-            opened: text.clone(),
-            last: text.clone(),
+            last: opened.clone(),
+            opened,
             kept: kept_as(text, &self.scenarios, self.invalid_edit.as_ref()),
             is_new: false,
             is_writing: false,
@@ -190,19 +210,28 @@ impl SavedState {
                 }
                 self.replace(kept);
                 let copied = is_copy.then_some(Command::Notify(NoticeKind::KeptAsCopy));
-                is_open.then_some(Command::Kept).into_iter().chain(copied).collect()
+                let mut commands = Vec::from_iter(copied);
+                if is_open {
+                    commands.extend([Command::Kept, remember_refused(None)]);
+                }
+                commands
             }
-            StorageAnswer::Refused => {
-                self.documents
-                    .values_mut()
-                    .for_each(|document| document.is_writing = false);
-                let is_told = std::mem::replace(&mut self.is_refused, true);
-                (!is_told)
-                    .then_some(Command::Notify(NoticeKind::NotKept))
-                    .into_iter()
-                    .collect()
-            }
+            StorageAnswer::Refused => self.refused(session),
         }
+    }
+
+    fn refused(&mut self, session: &Session) -> Vec<Command> {
+        let mut commands = Vec::new();
+        if self.documents.get(&session.document).is_some_and(|document| document.is_writing) {
+            commands.extend([Command::NotKept, remember_refused(Some(session.text.clone()))]);
+        }
+        for document in self.documents.values_mut() {
+            document.is_writing = false;
+        }
+        if !std::mem::replace(&mut self.is_refused, true) {
+            commands.push(Command::Notify(NoticeKind::NotKept));
+        }
+        commands
     }
 
     fn replace(&mut self, kept: KeptScenario) {

@@ -8,7 +8,6 @@ use crate::app::core::kept::{KeptKey, StorageAnswer, StorageRequest};
 use crate::app::core::presets::in_language;
 use crate::app::core::session::{NoticeKind, Overlay, Session};
 use crate::base::texts;
-use crate::import;
 use crate::language::input;
 use std::rc::Rc;
 
@@ -100,13 +99,8 @@ fn open_files(files: &[String]) -> Vec<Command> {
     vec![ask(StorageRequest::Add(texts)), shown]
 }
 
-/// A document that has diagrams beside its scenarios is imported.
 fn scenarios(file: &str) -> Vec<Rc<str>> {
-    let mut parts = input::scenarios_in_any_text(file);
-    let is_document = parts.first().is_some_and(|first| first.lines_before > 0);
-    if is_document && import::diagrams(file).iter().any(|found| found.is_declared()) {
-        parts.clear();
-    }
+    let parts = input::scenarios_in_any_text(file);
     parts.iter().map(|part| part.text.as_str().into()).collect()
 }
 

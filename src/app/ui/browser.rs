@@ -56,7 +56,7 @@ pub use scrolling::{
     reveal_first_within, reveal_line, reveal_rightwards, reveal_within, scroll_down_to_line, scroll_to,
 };
 pub use sheet::SheetEntry;
-pub use storage::{all_stored, store, stored, stored_keys};
+pub use storage::{all_stored, store, store_in_tab, stored, stored_in_tab, stored_keys};
 pub use viewport::{Viewports, lanes_scrolled, timeline_room};
 pub use zoom::on_zoom;
 

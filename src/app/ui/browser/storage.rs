@@ -1,6 +1,7 @@
-//! The local storage. A browser may forbid it; reading then finds nothing.
+//! The local storage, and the session storage of a tab. A browser may forbid them; reading then finds nothing.
 
 use gloo::utils::window;
+use web_sys::Storage;
 
 pub fn stored(key: &str) -> Option<String> {
     window().local_storage().ok()??.get_item(key).ok()?
@@ -28,7 +29,20 @@ pub fn all_stored(prefix: &str) -> Vec<(String, String)> {
 
 /// Stores a value for the next visit, or removes it. Returns false if the storage is full or forbidden.
 pub fn store(key: &str, value: Option<&str>) -> bool {
-    let Ok(Some(storage)) = window().local_storage() else {
+    write(window().local_storage().ok().flatten(), key, value)
+}
+
+pub fn stored_in_tab(key: &str) -> Option<String> {
+    window().session_storage().ok()??.get_item(key).ok()?
+}
+
+/// As [`store`], but the value lasts only until the tab is closed.
+pub fn store_in_tab(key: &str, value: Option<&str>) -> bool {
+    write(window().session_storage().ok().flatten(), key, value)
+}
+
+fn write(storage: Option<Storage>, key: &str, value: Option<&str>) -> bool {
+    let Some(storage) = storage else {
         return false;
     };
     let stored = match value {
