@@ -6,7 +6,6 @@ use crashpoint::app::result::{self, ChangeView, view::CardAction};
 use crashpoint::app::{comparison, share_menu};
 use crashpoint::catalog::{challenges, scenarios};
 use crashpoint::export::link;
-use std::collections::BTreeSet;
 
 /// A payment that is made again if its message is delivered again.
 const PAYMENT: &str = "\

@@ -1,6 +1,7 @@
 //! The reader's own scenarios: kept by the browser, shared by tabs, opened from files and saved to them.
 
 use super::*;
+use crashpoint::app::core::command::Preference;
 use crashpoint::app::core::kept::{self, KeptKey, Storage, StorageRequest};
 use crashpoint::app::core::session::Overlay;
 use crashpoint::app::saved::SavedMessage;
