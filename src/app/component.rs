@@ -207,7 +207,7 @@ impl Page {
             None if view.is_front_page => Html::default(),
             None => return None,
         };
-        Some(html! { <>{ texts::welcome(language) }{ " " }{ offer }</> })
+        Some(html! { <>{ texts::purpose(language) }{ " " }{ texts::welcome(language) }{ " " }{ offer }</> })
     }
 
     /// An exercise needs the program, which an embedded page does not have.

@@ -272,3 +272,14 @@ fn the_data_of_a_process_has_no_receipts_and_no_unset_fields() {
         assert_eq!(said, [""; 0], "{id}");
     }
 }
+
+#[test]
+fn the_link_of_a_changed_first_story_keeps_its_scene() {
+    let mut sender = preset("O1");
+    assert!(view(&sender).header.scene().contains("no outbox yet"));
+    let text = sender.session.text.replace("120", "99");
+    update(&mut sender, Command::Edit(text.into()));
+
+    let received = view(&open_at(&sender.session.link));
+    assert_eq!(received.header.scene().trim(), "A shop saves orders and sends an event for each.");
+}

@@ -141,7 +141,6 @@ pub fn panels(view: &View, send: &Senders) -> Html {
     let is_shown = matches!(view.tab, editor::TAB | import::TAB);
     let program = html! {
         <section key="program" class="panel panel-program" aria-label={texts::program(language)} hidden={!is_shown}>
-            <About {language} header={view.header.clone()} />
             <Editor {language} editor={view.editor.clone()} {is_shown} {ask} />
         </section>
     };

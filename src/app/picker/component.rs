@@ -72,6 +72,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                     }) }
                 </nav>
                 { buttons(header, Place::HeaderStart, ask) }
+                <p class="header-purpose"><span>{ texts::purpose(*language) }</span></p>
                 <p class="header-note" hidden={!matches!(share.class, LinkClass::Long | LinkClass::None)}>{ &share.text }</p>
                 <div class="header-actions">
                     <span data-stays="" class={classes!("header-history", (!header.can_undo && !header.can_redo).then_some("header-history-empty"))}>
@@ -100,11 +101,15 @@ pub struct AboutProps {
 #[component]
 pub fn About(AboutProps { language, header }: &AboutProps) -> Html {
     html! {
-        <p class="sources" hidden={header.kind.is_empty() && header.checked.is_empty() && header.reports.is_empty()}>
-            <span hidden={header.kind.is_empty()}>{ &header.kind }</span>
-            <span class="sources-checked" title={texts::checked_title(*language)} hidden={header.checked.is_empty()}>{ &header.checked }</span>
-            { for header.reports.iter().map(|address| source(address, texts::original_report(*language))) }
-        </p>
+        <>
+            <p class="sources-checked" hidden={header.checked.is_empty()}>
+                <strong>{ &header.checked }</strong>{ " " }{ texts::checked_method(*language) }
+            </p>
+            <p class="sources" hidden={header.kind.is_empty() && header.reports.is_empty()}>
+                <span hidden={header.kind.is_empty()}>{ &header.kind }</span>
+                { for header.reports.iter().map(|address| source(address, texts::original_report(*language))) }
+            </p>
+        </>
     }
 }
 

@@ -4,6 +4,7 @@ use crate::app::core::kept::DocumentId;
 use crate::app::core::presets::{self, PresetListing, in_language, is_edited};
 use crate::app::core::session::Session;
 use crate::app::run_view::{Button, Place, ViewContext};
+use crate::base::sentences::split_first;
 use crate::base::texts;
 use crate::base::value::Name;
 use crate::export::link::{self, LengthClass};
@@ -44,6 +45,20 @@ pub struct Header {
     pub can_undo: bool,
     pub can_redo: bool,
     pub buttons: Vec<Button>,
+}
+
+impl Header {
+    /// The sentences below the title. The first story of a tour has the introduction. A change of its program keeps only the first
+    /// sentence, because the others describe the design.
+    pub fn scene(&self) -> &str {
+        let introduction = self.stories.introduction;
+        match self.change {
+            _ if introduction.is_empty() => &self.about,
+            PresetChange::Program if self.about.is_empty() => split_first(introduction).0,
+            PresetChange::Program => &self.about,
+            PresetChange::None | PresetChange::Faults => introduction,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

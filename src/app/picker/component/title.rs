@@ -49,7 +49,7 @@ pub fn Title(props: &TitleProps) -> Html {
                 <h2 class="scenario-title">{ &header.title }</h2>
                 <span class="scenario-edited" hidden={header.change != PresetChange::Program}>{ texts::edited(language) }</span>
             </div>
-            <p class="scenario-place">{ subtitle(header) }</p>
+            <p class="scenario-place">{ subtitle(header, language) }</p>
             { props.children.clone() }
             <div class="scenario-about">
                 <p class="scenario-greeting" hidden={greeting.is_none()}>{ greeting.clone() }</p>
@@ -66,12 +66,7 @@ pub fn Title(props: &TitleProps) -> Html {
 
 /// The description of the story. After a change, the name of the original comes first and opens it.
 fn scene(language: Language, header: &view::Header, ask: &Callback<Command>) -> Html {
-    let has_introduction = !header.stories.introduction.is_empty() && header.change != PresetChange::Program;
-    let about = if has_introduction {
-        header.stories.introduction
-    } else {
-        &header.about
-    };
+    let about = header.scene();
     // A phone has no room to repeat the title.
     let ending = header
         .origin
@@ -117,14 +112,14 @@ pub fn cure_link(language: Language, header: &view::Header, ask: &Callback<Comma
     )
 }
 
-/// The line below the title on a phone: the name of the page, and the place in a tour.
-fn subtitle(header: &view::Header) -> String {
+/// The line below the title on a phone: the name of the page, and the place in a tour or else what the page does.
+fn subtitle(header: &view::Header, language: Language) -> String {
     let stories = &header.stories;
     let pattern = stories.patterns.iter().find(|pattern| pattern.is_current);
     let number = stories.list.iter().position(|story| story.is_current);
     match pattern.zip(number).filter(|_| header.change == PresetChange::None) {
         Some((pattern, number)) => format!("Crashpoint · {} {}/{}", pattern.name, number + 1, stories.list.len()),
-        None => "Crashpoint".to_owned(),
+        None => texts::purpose_short(language).to_owned(),
     }
 }
 
