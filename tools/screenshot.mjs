@@ -84,7 +84,7 @@ async function followFirstTenMinutes(tab) {
   await pressButton(tab, 'Fix it');
   await expectWords(tab, 'receiver with an inbox');
   await pressButton(tab, 'Apply');
-  await expectWords(tab, '1 order → 2 events → 1 row in handled', 'all 14 crash points hold', 'Try more faults');
+  await expectWords(tab, '1 order → 2 events → 1 effect', 'all 14 crash points hold', 'Try more faults');
   await pressButton(tab, 'Share');
   await expectWords(tab, 'Copy link', 'Copy for a comment', 'Picture', 'Embed');
 }

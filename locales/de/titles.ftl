@@ -24,9 +24,13 @@ changed-from = Aus:
 title-part = { $kind ->
     [service] die Schritte von { $name }
     [database] die Tabellen von { $name }
-    [broker] die Einstellungen der Queues
+    [broker] der Broker { $name }
     [outside] das Verhalten von { $name }
     [allow] die erlaubten Abweichungen
     [promise] das Versprechen
    *[other] die Einstellungen des Laufs
+}
+title-queue = { $kind ->
+    [topic] Topic { $name }
+   *[other] Queue { $name }
 }

@@ -458,7 +458,7 @@ survived-row-released = { $write }, so { $who } processed the row after all.
 survived-condition-not-met = The row in { $place } no longer met the condition of { $who }, so it changed nothing.
 # Arguments: $place, $step, $who
 survived-row-not-added = { $place } already had the row, so { $step } added no second one, and { $who } went on with its work.
-survived-copy-refused = The key of the copy was already in { $place }, so the work was skipped.
+survived-copy-refused = The duplicate was skipped, because its row was already in { $place }.
 # Arguments: $place, $who
 survived-copy-found = { $who } found the row in { $place } and did not do the work again.
 survived-call-recognised = { $place } recognised the key of the repeated call and did not carry it out.

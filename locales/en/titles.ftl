@@ -26,9 +26,14 @@ changed-from = From:
 title-part = { $kind ->
     [service] the steps of { $name }
     [database] the tables of { $name }
-    [broker] the queue settings
+    [broker] the broker { $name }
     [outside] the behaviour of { $name }
     [allow] the allowed differences
     [promise] the promise
    *[other] the settings of the run
+}
+# Arguments: $kind, $name
+title-queue = { $kind ->
+    [topic] topic { $name }
+   *[other] queue { $name }
 }

@@ -5,6 +5,7 @@
 //! text wrote is shown as it is.
 
 mod changes;
+mod queues;
 
 use super::link::earlier;
 use crate::analysis::translated::capitalised;

@@ -95,7 +95,19 @@ impl Subject {
 
 /// Returns the noun for an entry of a relation, and its key: "order 1001", "Bestellung 1001".
 pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, language: Language) -> String {
-    with_short_uuids(&format!("{} {key}", entry_noun(program, relation, language)))
+    let (noun, key) = (entry_noun(program, relation, language), key.to_string());
+    if begins_with_word(&key, &noun) {
+        return with_short_uuids(&key);
+    }
+    with_short_uuids(&format!("{noun} {key}"))
+}
+
+/// True for `order-1` and "order". Such a key is a whole name.
+fn begins_with_word(key: &str, word: &str) -> bool {
+    let Some((first, rest)) = key.split_at_checked(word.len()) else {
+        return false;
+    };
+    first.eq_ignore_ascii_case(word) && rest.starts_with(|next: char| !next.is_alphabetic())
 }
 
 fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {

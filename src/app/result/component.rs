@@ -177,12 +177,12 @@ fn reason(props: &VerdictProps, more: Html) -> Html {
 
 /// A lesson and an embedded page do not change their text.
 fn answers(props: &VerdictProps) -> Html {
-    let answer = |(index, answer): (usize, &OfferView)| {
+    let answer = |answer: &OfferView| {
         let onclick = sends(&props.send, ResultMessage::Accept(answer.offer));
         html! {
             <>
-                { if index == 0 { " " } else { " · " } }
-                <button type="button" class="link verdict-answer" title={answer.text.clone()} {onclick}>{ &answer.label }</button>
+                { " " }
+                <button type="button" class="verdict-answer" title={answer.text.clone()} {onclick}>{ &answer.label }</button>
             </>
         }
     };
@@ -191,7 +191,6 @@ fn answers(props: &VerdictProps) -> Html {
         .answers
         .iter()
         .filter(|_| props.has_why)
-        .enumerate()
         .map(answer)
         .collect()
 }

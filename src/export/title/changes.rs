@@ -1,5 +1,6 @@
 //! The changes from one design to another, each in a few words.
 
+use super::queues::changed_queues;
 use crate::analysis::bound::{self, Number, NumberKind};
 use crate::analysis::edits::switches::{self, Setting, SwitchKind};
 use crate::analysis::edits::{DiffLine, LineChange, difference};
@@ -98,15 +99,22 @@ impl DesignChanges {
 
 /// "Changed: the steps of Shop, the promise", or "Reordered: the steps of Shop".
 fn edited_parts(before: &str, now: &str, language: Language) -> String {
-    let lines = difference(&one_line_each(&blocks(before), 0), &one_line_each(&blocks(now), 0));
+    let (old, new) = (blocks(before), blocks(now));
+    let lines = difference(&one_line_each(&old, 0), &one_line_each(&new, 0));
     let mut parts: Vec<String> = Vec::new();
     for head in lines.iter().filter(|line| !line.text.starts_with(' ')) {
         let mut words = head.text.split_whitespace();
         let (kind, name) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-        let part = texts::title_part(language, &kind.to_lowercase(), &name);
-        if !parts.contains(&part) {
-            parts.push(part);
+        let kind = kind.to_lowercase();
+        let mut named = match kind.as_str() {
+            "broker" => changed_queues(&old, &new, name, language),
+            _ => Vec::new(),
+        };
+        if named.is_empty() {
+            named.push(texts::title_part(language, &kind, &name));
         }
+        named.retain(|part| !parts.contains(part));
+        parts.extend(named);
     }
     let with = |change| {
         let own = lines.iter().filter(|line| line.change == change);

@@ -113,14 +113,14 @@ fn with_receiver(editable: &Editable<'_>, promise: &Block<'_>) -> Option<Vec<Spl
     let listed = |each: &dyn Fn(&str) -> String| fields.iter().map(|field| each(field)).collect::<Vec<_>>().join(", ");
     let (database, service) = (editable.unused("receiver"), editable.unused("Receiver"));
     let columns = listed(&|field| format!("{field} {}", editable.field_type(queue.text, field)));
-    let tables = format!("database {database}\n  table inbox {INBOX_COLUMNS}\n  table handled ({columns})");
+    let tables = format!("database {database}\n  table inbox {INBOX_COLUMNS}\n  table effects ({columns})");
     let key = format!("m.{}", identity(editable, queue.text));
     let pass = [
         "begin",
         &inbox_insert("inbox", &service, &key),
         "on duplicate\n      rollback\n      ack m\n      done",
         &format!(
-            "insert into handled ({}) values ({})",
+            "insert into effects ({}) values ({})",
             fields.join(", "),
             listed(&|field| format!(":m.{field}"))
         ),
@@ -142,7 +142,7 @@ fn with_receiver(editable: &Editable<'_>, promise: &Block<'_>) -> Option<Vec<Spl
     let mut splices = vec![
         editable.new_lines(databases.end, databases.start, &tables),
         editable.new_lines(services.end, services.start, &receiver),
-        (set.span(), format!("{database}.handled")),
+        (set.span(), format!("{database}.effects")),
         with_waiting(editable, promise, &waiting)?,
     ];
     splices.extend(without_sentences(editable, promise));

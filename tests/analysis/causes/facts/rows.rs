@@ -48,7 +48,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("condition missed the row", |s| finds_nothing(s) || s.has_branch()),
     ("PLACE already had the row", is_refused_by_row),
     ("PLACE already had a row with the same key", is_refused_by_row),
-    ("key of the copy was already in PLACE", is_refused_by_row),
+    ("its row was already in PLACE", is_refused_by_row),
     ("WHO had stored the same key in PLACE", has_written),
     ("WHO deleted the row in PLACE", |s| s.has_written(Change::Delete)),
     ("WHO marked the row in PLACE", has_written),
