@@ -244,6 +244,10 @@ fn the_german_name_of_a_problem_finds_its_story_among_the_first_three() {
         ("Zu frühes Aufräumen", "I8"),
         ("Doppelte Überweisung", "P2"),
         ("Abgelaufene Zustellfrist", "P5"),
+        ("Eindeutigkeitsbedingung", "I6-index"),
+        ("Bestätigung geht verloren", "I4"),
+        ("einfach wiederholen", "O13"),
+        ("Relay in Paketen", "O7"),
         // A compound that no text has, and the short name of a story.
         ("Zahlungsstorno", "P8"),
         ("Der Reihe nach", "P9"),
