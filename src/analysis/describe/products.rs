@@ -3,7 +3,7 @@
 use crate::base::texts::{self, Language};
 use crate::base::value::{Duration, Millis};
 use crate::model::program::product::{self, Clause, Product, ProductDefault};
-use crate::model::program::settings;
+use crate::model::program::settings::{self, AssumedSetting};
 use crate::model::program::{BrokerSchema, Note, Scenario};
 
 /// The one word that all sentences about a scenario have for a queue's `lease`. A variant of the message `lease-word`.
@@ -57,7 +57,16 @@ pub fn note(note: &Note, language: Language) -> String {
 
 /// For each broker with a product: its number, and sentences with the defaults that a run of this length assumes, and their caveats.
 pub fn assumed_settings(scenario: &Scenario, length: Millis, language: Language) -> Vec<(u16, String)> {
-    let assumed = settings::assumed(scenario, length);
+    setting_notes(scenario, length, &settings::assumed(scenario, length), language)
+}
+
+/// As [`assumed_settings`], with only these of the defaults.
+pub(crate) fn setting_notes(
+    scenario: &Scenario,
+    length: Millis,
+    assumed: &[AssumedSetting],
+    language: Language,
+) -> Vec<(u16, String)> {
     let sentences = |(number, broker): (u16, &BrokerSchema)| {
         let product = broker.product?;
         let of_broker: Vec<_> = assumed.iter().filter(|one| one.broker == number).collect();

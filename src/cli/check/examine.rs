@@ -7,6 +7,7 @@ use super::documents::{CheckedDocument, LineRemark};
 use super::problem::{CheckProblem, DOUBT, ExaminedScenario};
 use crate::analysis::describe;
 use crate::analysis::load::{self, TextError};
+use crate::analysis::search::deciding_defaults::DecidingDefaults;
 use crate::analysis::search::{
     Assumption, DesignResult, Doubt, ShortSweep, database_assumptions, events_with_fault, is_slow_to_sweep,
     kept_in_sweeps, misleading_spellings,
@@ -26,8 +27,9 @@ use crate::engine::simulation::{Trace, run};
 use crate::export::json::AssumedSettingReport;
 use crate::language::outline::Outline;
 use crate::model::draft::Draft;
-use crate::model::program::{Fault, Point, Scenario, Side};
+use crate::model::program::{Fault, Point, Scenario, Side, settings};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// Language of all messages of the command line.
 const LANGUAGE: Language = Language::En;
@@ -54,7 +56,7 @@ pub fn examine(document: &CheckedDocument, chosen_limit: Option<u32>, workers: &
             ));
             let unlogged = describe::unlogged_tables(&scenario, LANGUAGE);
             notes.extend(at_parties(document, "database", unlogged));
-            let defaults = describe::assumed_settings(&scenario, length, LANGUAGE);
+            let defaults = examination.default_notes(&scenario, length);
             notes.extend(at_parties(document, "broker", defaults));
             let chosen = describe::chosen_length(&scenario, LANGUAGE).map(|sentence| (0, sentence));
             notes.extend(at_parties(document, "scenario", Vec::from_iter(chosen)));
@@ -168,6 +170,17 @@ impl<'a> Examination<'a> {
             unfinished: Vec::new(),
             short_sweep: None,
         }
+    }
+
+    /// Returns the notes on the defaults of brokers that can change the result. Without a whole sweep, each of them can.
+    fn default_notes(&self, scenario: &Scenario, length: Millis) -> Vec<(u16, String)> {
+        let mut assumed = settings::assumed(scenario, length);
+        if self.unfinished.is_empty() && !assumed.is_empty() {
+            let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+            let deciding = DecidingDefaults::new(&Rc::new(scenario.clone()), &faults, length).finish();
+            assumed.retain(|setting| deciding.contains(&setting.default));
+        }
+        describe::setting_notes(scenario, length, &assumed, LANGUAGE)
     }
 
     /// Reports the doubts. Returns the remarks on timing and rules, on what was not tried, and on the spellings of a design that fails.
