@@ -30,6 +30,9 @@ stopped-after = Stopped after { $time }.
 # Arguments: $events, $time
 stopped-at-limit = Stopped at the limit of a run: { $events } events, { $time }.
 stopped-endless = Stopped after { $time }, because the run only repeats itself.
+# Arguments: $new, $old
+fault-has-former-name = A fault line still names `{ $old }`, which seems to be `{ $new }` now.
+rename-in-faults = Rename it there, too
 show-failure = Show a failure
 result-open = Playing
 result-at-end = The result comes at the end of the run.

@@ -7,6 +7,7 @@ pub mod component;
 mod design;
 mod doubt_run;
 mod null_test;
+mod renaming;
 mod update;
 pub mod view;
 

@@ -52,6 +52,7 @@ mod random_user;
 mod real_size;
 #[path = "../support/sample.rs"]
 mod sample;
+mod renaming;
 mod saved;
 mod step_moves;
 mod strips;

@@ -2,6 +2,7 @@
 //! that the fault did not hit. Computed in slices after the page has shown the verdict.
 
 use super::null_test::NullTest;
+use super::renaming::Renaming;
 use crate::analysis::search::{CheckLimits, DesignCheck, Doubt, misleading_spellings};
 use crate::analysis::suggest;
 use crate::analysis::suggest::{BrokenPromise, CatchingSearch, Suggestion};
@@ -26,6 +27,7 @@ pub struct Advice {
     pub weak_place: Option<WeakPlace>,
     pub(crate) spellings: Vec<Doubt>,
     pub(crate) null_test: Option<NullTest>,
+    pub(crate) renaming: Option<Renaming>,
 }
 
 #[derive(Clone, Debug)]
@@ -45,6 +47,8 @@ pub enum AdviceAction {
     CorrectPromise(usize),
     /// Corrects `Advice::null_test`.
     CorrectNullTest,
+    /// Puts the new name of a service into the fault lines.
+    RenameInFaults,
     /// Moves the fault that did not hit to the weak place.
     HitWeakPlace,
     /// Shows the changes of the design that were found.
@@ -88,8 +92,9 @@ impl AdviceState {
     fn stage(&self, session: &Session) -> Option<&AdviceStage> {
         let loaded = &session.loaded;
         let ((scenario, verdict, text), stage) = self.0.as_ref()?;
-        // The weak place depends on the other faults, which are in the text.
-        let has_same_faults = *verdict != Verdict::NotHit || *text == loaded.text;
+        // The weak place and a renaming depend on the fault lines.
+        let renames = matches!(stage, AdviceStage::Done(advice) if advice.renaming.is_some());
+        let has_same_faults = *verdict != Verdict::NotHit && !renames || *text == loaded.text;
         (Rc::ptr_eq(scenario, &loaded.scenario) && *verdict == loaded.run.verdict() && has_same_faults).then_some(stage)
     }
 
@@ -105,7 +110,7 @@ impl AdviceState {
         let stage = self
             .stage(session)
             .cloned()
-            .unwrap_or_else(|| AdviceStage::first(loaded));
+            .unwrap_or_else(|| AdviceStage::first(loaded, session.opened.as_deref()));
         let done = stage.advance(loaded).map(Rc::new).map(AdviceStage::Done);
         let subject = (loaded.scenario.clone(), loaded.run.verdict(), loaded.text.clone());
         self.0 = Some((subject, done.unwrap_or(stage)));
@@ -118,6 +123,7 @@ impl AdviceState {
             AdviceAction::AddPromise(index) => Some(edit::insert_promise(text, &advice.promises.get(index)?.text)),
             AdviceAction::CorrectPromise(index) => advice.broken.get(index)?.corrected(text),
             AdviceAction::CorrectNullTest => advice.null_test.as_ref()?.corrected(text),
+            AdviceAction::RenameInFaults => Some(advice.renaming.as_ref()?.text.clone()),
             AdviceAction::HitWeakPlace => {
                 let WeakPlace::At(point, _) = advice.weak_place.as_ref()? else {
                     return None;
@@ -140,7 +146,15 @@ impl AdviceState {
 }
 
 impl AdviceStage {
-    fn first(loaded: &LoadedScenario) -> AdviceStage {
+    fn first(loaded: &LoadedScenario, opened: Option<&str>) -> AdviceStage {
+        // The fault is where the reader wants it, so no other place is sought.
+        if let Some(renaming) = Renaming::of(loaded, opened) {
+            return AdviceStage::Done(Rc::new(Advice {
+                renaming: Some(renaming),
+                ..Advice::of(loaded, None)
+            }));
+        }
+
         let search = match loaded.run.verdict() {
             Verdict::Healthy | Verdict::NothingPromised => CatchingSearch::new(&loaded.text, &loaded.scenario)
                 .map(Sliced::new)
@@ -198,6 +212,7 @@ impl Advice {
                 _ => Vec::new(),
             },
             weak_place: None,
+            renaming: None,
         }
     }
 }

@@ -34,6 +34,7 @@ pub(super) fn notes(state: &ResultState, context: &ViewContext<'_>) -> Vec<NoteV
             }),
         }
     }
+    notes.extend(renaming(&advice, language));
     notes.extend(doubts(state, context));
     notes.extend(weak_place(&advice, context));
     notes.extend(broken_promises(&advice, language));
@@ -126,6 +127,18 @@ fn first_failure(context: &ViewContext<'_>) -> Option<NoteView> {
     Some(NoteView {
         text: context.explain(failed),
         offers: Vec::new(),
+    })
+}
+
+fn renaming(advice: &Advice, language: Language) -> Option<NoteView> {
+    let renaming = advice.renaming.as_ref()?;
+    Some(NoteView {
+        text: texts::fault_has_former_name(language, &renaming.new, &renaming.old),
+        offers: vec![OfferView {
+            offer: AdviceAction::RenameInFaults,
+            label: texts::rename_in_faults(language).to_owned(),
+            text: format!("{} → {}", renaming.old, renaming.new),
+        }],
     })
 }
 
