@@ -281,5 +281,8 @@ fn the_link_of_a_changed_first_story_keeps_its_scene() {
     update(&mut sender, Command::Edit(text.into()));
 
     let received = view(&open_at(&sender.session.link));
-    assert_eq!(received.header.scene().trim(), "A shop saves orders and sends an event for each.");
+    assert_eq!(
+        received.header.scene().trim(),
+        "A shop saves orders and sends an event for each."
+    );
 }

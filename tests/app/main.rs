@@ -50,9 +50,9 @@ mod play_head;
 mod random;
 mod random_user;
 mod real_size;
+mod renaming;
 #[path = "../support/sample.rs"]
 mod sample;
-mod renaming;
 mod saved;
 mod step_moves;
 mod strips;

@@ -20,7 +20,10 @@ cut Web from bus at 10s for 5s
 ";
 
 fn rename(model: &mut Model, old: &str, new: &str) {
-    let text = model.session.text.replace(&format!("service {old}"), &format!("service {new}"));
+    let text = model
+        .session
+        .text
+        .replace(&format!("service {old}"), &format!("service {new}"));
     update(model, Command::EditText(text.into()));
     finish(model);
 }

@@ -628,7 +628,10 @@ fn a_refused_edit_is_kept_after_a_reload_if_there_is_room_again() {
 fn a_chat_answer_with_a_diagram_and_a_scenario_opens_the_scenario() {
     let diagram = "```mermaid\nsequenceDiagram\nA->>B: hi\n```\n";
     let scenario = format!("```text\n{THEIRS}```\n");
-    for answer in [format!("Flow:\n{diagram}Text\n{scenario}"), format!("Text\n{scenario}Flow:\n{diagram}")] {
+    for answer in [
+        format!("Flow:\n{diagram}Text\n{scenario}"),
+        format!("Text\n{scenario}Flow:\n{diagram}"),
+    ] {
         let browser = browser(9);
         let mut tab = Tab::open(&browser, "");
         tab.send(SavedMessage::OpenFiles(vec![answer]));

@@ -102,7 +102,10 @@ fn a_story_has_its_own_switch_beside_the_title_also_after_it_was_used() {
 
 #[test]
 fn only_a_story_has_a_switch_beside_the_title() {
-    for id in crashpoint::app::picker::patterns::PATTERNS.iter().flat_map(|pattern| pattern.stories) {
+    for id in crashpoint::app::picker::patterns::PATTERNS
+        .iter()
+        .flat_map(|pattern| pattern.stories)
+    {
         assert_eq!(featured(&mut preset(id)).len(), 1, "{id}");
     }
 

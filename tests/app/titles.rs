@@ -282,9 +282,24 @@ fn each_switch_of_a_story_is_told_in_its_own_words() {
 #[test]
 fn a_changed_queue_is_named_with_its_change() {
     for (id, old, new, title) in [
-        ("O1", "queue events", "queue events capacity 3", "Changed: queue events (capacity 3)"),
-        ("O1", "queue events", "queue events\n  queue audit", "Changed: queue audit"),
-        ("C49-ok", "queue orders lease 30s", "queue orders capacity 9 lease 30s", "Changed: queue orders (capacity 9)"),
+        (
+            "O1",
+            "queue events",
+            "queue events capacity 3",
+            "Changed: queue events (capacity 3)",
+        ),
+        (
+            "O1",
+            "queue events",
+            "queue events\n  queue audit",
+            "Changed: queue audit",
+        ),
+        (
+            "C49-ok",
+            "queue orders lease 30s",
+            "queue orders capacity 9 lease 30s",
+            "Changed: queue orders (capacity 9)",
+        ),
     ] {
         let mut model = preset(id);
         let text = model.session.text.replacen(&format!("  {old}"), &format!("  {new}"), 1);

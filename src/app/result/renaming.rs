@@ -17,7 +17,10 @@ impl Renaming {
     /// `opened` is the text as it was opened. `None` unless exactly one name fits all fault lines that have the missing one.
     pub fn of(loaded: &LoadedScenario, opened: Option<&str>) -> Option<Renaming> {
         let program = &loaded.scenario.program;
-        let old = loaded.faults.iter().find_map(|line| missing_name(program, &line.fault))?;
+        let old = loaded
+            .faults
+            .iter()
+            .find_map(|line| missing_name(program, &line.fault))?;
         let mut fitting: Vec<Renaming> = program
             .parties()
             .filter_map(|(_, new)| Renaming::to(new, &old, loaded))

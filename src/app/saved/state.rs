@@ -222,7 +222,11 @@ impl SavedState {
 
     fn refused(&mut self, session: &Session) -> Vec<Command> {
         let mut commands = Vec::new();
-        if self.documents.get(&session.document).is_some_and(|document| document.is_writing) {
+        if self
+            .documents
+            .get(&session.document)
+            .is_some_and(|document| document.is_writing)
+        {
             commands.extend([Command::NotKept, remember_refused(Some(session.text.clone()))]);
         }
         for document in self.documents.values_mut() {

@@ -112,7 +112,10 @@ mod tests {
 
     #[test]
     fn code_within_a_sentence_stays_code() {
-        assert_eq!(with_code("Add `until` or `a * b`, *now*."), r"Add `until` or `a * b`, \*now\*.");
+        assert_eq!(
+            with_code("Add `until` or `a * b`, *now*."),
+            r"Add `until` or `a * b`, \*now\*."
+        );
         assert_eq!(with_code("`a` `b`"), "`a` `b`");
         assert_eq!(with_code("a ` <b>"), r"a \` \<b\>");
         assert_eq!(with_code("`a``<b>`"), r"\`a\`\`\<b\>\`");

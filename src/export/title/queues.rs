@@ -47,6 +47,10 @@ fn changed_settings(old: &[&str], new: &[&str], language: Language) -> String {
 /// The words that make `longer` of `shorter`, if they stand at one place.
 fn inserted<'w>(shorter: &[&str], longer: &'w [&'w str]) -> Option<&'w [&'w str]> {
     let count = longer.len().checked_sub(shorter.len())?;
-    let start = shorter.iter().zip(longer).take_while(|(one, other)| one == other).count();
+    let start = shorter
+        .iter()
+        .zip(longer)
+        .take_while(|(one, other)| one == other)
+        .count();
     (shorter[start..] == longer[start + count..]).then(|| &longer[start..start + count])
 }
