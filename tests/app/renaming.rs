@@ -16,7 +16,7 @@ service App
 promise no bus.events where id = 3
 crash after Web.publish-events.1 restart 5s
 lose reply Web.publish-events.1
-cut Web from bus at 10s for 5s
+cut Web bus at 10s for 5s
 ";
 
 fn rename(model: &mut Model, old: &str, new: &str) {
