@@ -63,17 +63,29 @@ pub fn line(text: &str) -> Rc<[Piece]> {
         } else {
             PieceClass::Plain
         };
-        pieces.push(beside, between);
+        pieces.push_symbols(beside, between);
         pieces.push(class, &text[range.clone()]);
         end = range.end;
     }
-    pieces.push(PieceClass::Plain, &text[end..]);
+    pieces.push_symbols(PieceClass::Plain, &text[end..]);
     pieces.0.into()
 }
 
 struct PieceBuilder(Vec<Piece>);
 
 impl PieceBuilder {
+    /// Gives `->` and `->>` a colour. A text field can wrap after the hyphen, and no style prevents that; the colour shows that
+    /// both parts are one operator.
+    fn push_symbols(&mut self, class: PieceClass, text: &str) {
+        let Some((before, after)) = text.split_once("->") else {
+            return self.push(class, text);
+        };
+        let (operator, rest) = after.strip_prefix('>').map_or(("->", after), |rest| ("->>", rest));
+        self.push(class, before);
+        self.push(PieceClass::Keyword, operator);
+        self.push(class, rest);
+    }
+
     fn push(&mut self, class: PieceClass, text: &str) {
         match self.0.last_mut() {
             _ if text.is_empty() => {}
@@ -106,6 +118,7 @@ mod tests {
             "  title en \"half",
             "  s = 'ü'|| 30s",
             "crash after A.b.1",
+            "  x = a -> 'b'->>'c' ->",
         ] {
             let whole: String = line(text).iter().map(|piece| piece.text.as_str()).collect();
             assert_eq!(whole, text);
@@ -120,6 +133,7 @@ mod tests {
         assert!(step.contains(&(PieceClass::Number, "1".into())));
         assert!(step.contains(&(PieceClass::Text, "'a'".into())));
         assert_eq!(step.last(), Some(&(PieceClass::Comment, "-- why".into())));
+        assert!(classes("  x = a->>'b'").contains(&(PieceClass::Keyword, "->>".into())));
         let fault = classes("crash after Shop.commit.1 -- here");
         assert_eq!(fault[0], (PieceClass::Fault, "crash after Shop.commit.1".into()));
         assert_eq!(fault[1], (PieceClass::Comment, "-- here".into()));
