@@ -96,7 +96,7 @@
 //!    more time. *Healthy* has five conditions, and one `DesignCheck` decides them for every caller (`analysis/search/design_check.rs`).
 //! 4. The program shown is the program run; the picture is a function of trace and play head.
 //! 5. Every run and search ends within a stated bound on work and memory, and reports if it reached the bound.
-//!    All budgets and slices use one count of work (`base/meter.rs`).
+//!    Budgets and slices use one count of work (`base/meter.rs`). Only lessons add up their own (`analysis/lessons/work.rs`).
 //! 6. The meaning of a text never changes; words are only added. Released links open for ever.
 //! 7. If the real PostgreSQL or the real broker behaves differently, the engine is wrong.
 //! 8. Nothing that users write leaves their browser, and opening a link loses nothing of theirs.
