@@ -17,10 +17,12 @@ pub(crate) use places::{named_party, party, relation, with_capitals};
 pub(crate) use products::LeaseWord;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use products::chosen_length;
+#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
+pub(crate) use products::default_names;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use products::setting_notes;
 pub(crate) use products::unlogged_tables;
 pub use products::{assumed_names, assumed_settings, broker_label, evidence, ignored_checks, note, product_remarks};
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
-pub(crate) use products::{default_names, setting_notes};
 pub use steps::{StepWords, beside_noun};
 
 use crate::base::texts::{self, Language};

@@ -17,6 +17,7 @@ mod paths;
 mod problem;
 mod report;
 mod sarif;
+mod sentences;
 
 use super::CliError;
 use super::options::events_parser;

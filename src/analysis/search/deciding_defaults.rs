@@ -63,11 +63,6 @@ impl DecidingDefaults {
         }
     }
 
-    pub fn finish(mut self) -> Vec<&'static ProductDefault> {
-        while !self.advance(u64::MAX) {}
-        self.found
-    }
-
     /// Continues for about this much work. Returns true at the end.
     pub fn advance(&mut self, work: u64) -> bool {
         let Some(&(default, value)) = self.untried.last() else {

@@ -3,6 +3,7 @@
 use super::documents::{LineRemark, SourceFile};
 use super::findings::{CheckFinding, findings};
 use super::problem::{CheckProblem, ExaminedScenario};
+use super::sentences::with_code;
 use crate::cli::terminal::{ERROR, STRONG, WARNING, painted, print_note};
 use crate::export::share::markdown;
 use serde_json::{Value, json};
@@ -88,7 +89,7 @@ pub fn markdown(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Resu
         for finding in scenario.findings() {
             let problem = finding.first;
             let place = markdown::code(&format!("{}:{}", scenario.file.name, problem.line));
-            let mut item = format!("- {place} {}\n", markdown::with_code(&problem.message));
+            let mut item = format!("- {place} {}\n", with_code(&problem.message));
             let extent = finding.extent();
             let notes = [
                 Some(&*problem.why),
@@ -96,7 +97,7 @@ pub fn markdown(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Resu
                 answers.take_if(|_| problem.promise.is_some()),
             ];
             for note in notes.into_iter().flatten().filter(|note| !note.is_empty()) {
-                item += &format!("  <br>{}\n", markdown::with_code(note));
+                item += &format!("  <br>{}\n", with_code(note));
             }
             size += item.len();
             if size > LIST_MAX {

@@ -68,33 +68,6 @@ pub fn code(text: &str) -> String {
     }
 }
 
-/// As [`escaped`], but the parts between two backticks stay code.
-pub(crate) fn with_code(text: &str) -> String {
-    let mut written = String::new();
-    let mut rest = text;
-    while let Some((prose, inner, after)) = split_at_code(rest) {
-        written += &continued(&written, prose);
-        written += &code(inner);
-        rest = after;
-    }
-    let last = continued(&written, rest);
-    written + &last
-}
-
-/// Returns the text before, within and after the first pair of single backticks.
-fn split_at_code(text: &str) -> Option<(&str, &str, &str)> {
-    let (before, rest) = text.split_once('`')?;
-    let (inner, after) = rest.split_once('`')?;
-    let is_single = !inner.is_empty() && !after.starts_with('`');
-    is_single.then_some((before, inner, after))
-}
-
-/// Escapes prose that follows `written`, and keeps the space between them.
-fn continued(written: &str, prose: &str) -> String {
-    let has_space = !written.is_empty() && prose.starts_with(char::is_whitespace);
-    format!("{}{}", if has_space { " " } else { "" }, escaped(prose))
-}
-
 /// Returns the text as a block of code in a notation, whatever backticks it has.
 pub(super) fn fenced(notation: &str, text: &str) -> String {
     let fence = "`".repeat(backticks(text).max(2) + 1);
@@ -109,17 +82,6 @@ fn backticks(text: &str) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn code_within_a_sentence_stays_code() {
-        assert_eq!(
-            with_code("Add `until` or `a * b`, *now*."),
-            r"Add `until` or `a * b`, \*now\*."
-        );
-        assert_eq!(with_code("`a` `b`"), "`a` `b`");
-        assert_eq!(with_code("a ` <b>"), r"a \` \<b\>");
-        assert_eq!(with_code("`a``<b>`"), r"\`a\`\`\<b\>\`");
-    }
 
     #[test]
     fn a_text_is_shown_as_it_is() {
