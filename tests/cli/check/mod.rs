@@ -311,7 +311,9 @@ fn the_page_for_coding_assistants_leads_to_a_repaired_design() {
         let (status, out, _) = check_in(&flows, &format!("{flow}.crash"));
         assert!(status == 1 && out.contains(finding), "{flow}: {out}");
         let (status, out, error) = check_in(&flows, &format!("{flow}-repaired.crash"));
-        let others = error.lines().filter(|line| !line.contains("note: Settings assumed"));
+        let others = error
+            .lines()
+            .filter(|line| !line.contains("note: A standard queue may deliver"));
         assert_passes((status, out, others.collect::<Vec<_>>().join("\n")));
         tried += 2;
     }

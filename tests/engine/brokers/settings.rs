@@ -119,6 +119,8 @@ fn every_command_names_the_assumed_defaults() {
             "{command}: {all}"
         );
     }
+    let checked = printed(&["check"]).concat();
+    assert!(!checked.contains("MaxDeliveryCount"), "it changes no result: {checked}");
     let json = |arguments: &[&str]| serde_json::from_str::<Value>(&printed(arguments)[0]).expect("JSON");
     let run = json(&["run", "--json"])["assumed_settings"].clone();
     assert_eq!(
