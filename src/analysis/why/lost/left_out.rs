@@ -5,76 +5,133 @@ use super::super::reason::Reason;
 use super::super::trace_query::entry;
 use super::LostItem;
 use crate::analysis::journey::Entry;
+use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
-use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
+use crate::engine::simulation::{Branch, Pass, PassOutcome, UsedStatement};
 use crate::model::expression::ErrorClass;
-use crate::model::program::Request;
 use crate::model::program::conditions::is_by_key;
-use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{Pc, Request};
 use crate::model::sql::Statement;
 
 impl<'s> LostItem<'_, 's> {
     /// The statement that should have made the effect, or a row on the way to it, was executed, and changed no row.
     pub fn wrote_nothing(&self) -> Option<Reason> {
         let trace = self.trace;
-        let is_new = |id| trace.request(id).is_some_and(|own| self.is_new_place(own));
-        let is_insert = |id| trace.row_that_refused(id).is_some() && self.leads_on(id) && is_new(id);
-        let mut steps = self.journey.steps_backwards().map(|(_, step)| step);
-        // An update that searches for work changes nothing in most polls.
-        let has_key = |id| Some(is_by_key(trace.program, trace.touches(id)?.0, trace.statement(id)?));
-        let is_search = |id| trace.is_poll(id) && trace.is_closing(id) && has_key(id) == Some(false);
-        let step = steps
-            .find(|id| (self.reaches(*id) || is_insert(*id)) && trace.other_item(*id).is_none() && !is_search(*id))?;
-        (trace.rows(step) == Some(0) || trace.error_class(step) == Some(ErrorClass::Duplicate)).then_some(())?;
+        let (_, step) = self
+            .journey
+            .steps_backwards()
+            .find(|(_, step)| self.should_write_item(*step))?;
+        let changed_nothing = trace.rows(step) == Some(0) || trace.error_class(step) == Some(ErrorClass::Duplicate);
+        if !changed_nothing {
+            return None;
+        }
+
         let Some(row) = trace.row_that_refused(step) else {
-            return trace.changed_no_row(step, trace.miss(trace.lookup(step)?, None));
+            let miss = trace.miss(trace.lookup(step)?, None);
+            return trace.changed_no_row(step, miss);
         };
         let reason = say!(trace, [step] => why_key_exists(place(row.relation), step(step), who(step)))?;
         Some(reason.and(trace.state_write(trace.write_of_state(row, step))))
     }
 
-    /// The last pass with the item ended without a step that leads to the effect.
-    pub fn left_out(&self) -> Option<Reason> {
-        let (trace, done) = (self.trace, self.journey.passes.iter().rev());
-        // Other messages of the queue can be about the same item.
-        let cause = self.cause().and_then(|own| trace.journeys.entry_of(own, trace.trace));
-        let is_other = |pass: &Pass| {
-            pass.message.map(entry).zip(cause).is_some_and(|(own, cause)| {
-                own.relation == cause.relation && own != cause && trace.history.batch(pass).is_empty()
-            })
-        };
-        let mut done = done.filter(|pass| pass.end == PassOutcome::Done && !is_other(pass));
-        let skip = done.find_map(|pass| Some(self.left_out_in(pass)?.reason));
-        let look = |row| self.journey.steps_backwards().find(|(_, id)| trace.finds(*id, row));
-        skip.or_else(|| self.open_rows().find_map(|row| trace.left_loop(look(row)?.1, row)))
+    fn should_write_item(&self, step: EventId) -> bool {
+        let is_on_route = self.reaches(step) || self.is_refused_on_route(step);
+        is_on_route && self.trace.other_item(step).is_none() && !self.searches_for_work(step)
     }
 
-    pub(super) fn left_out_in(&self, pass: &'s Pass) -> Option<Skip> {
-        let (trace, entries) = (self.trace, &self.journey.entries);
-        let since = self.made().unwrap_or(0);
-        let is_open = |step| !self.journey.succeeded_later((pass.instance, step), since);
-        let is_handed_on = pass.has_step(|id| self.journey.is_about(id) && self.sends_on(id));
-        let leads_on = |request: &Request| self.routes.leads_on(request) && !is_handed_on && self.is_new_place(request);
-        let deletes = |own: &Request| matches!(own.sql(), Some((_, Statement::Delete(_))));
-        let without = |is_it: &dyn Fn(&Request) -> bool| {
-            trace.branch_without(pass, entries, |step, own| {
-                is_it(own) && is_open(step) && !(self.lacks_row && deletes(own))
-            })
+    /// True for a refused insert that would have brought the item nearer to its effect.
+    fn is_refused_on_route(&self, step: EventId) -> bool {
+        let Some(request) = self.trace.request(step) else {
+            return false;
         };
-        let (branch, wanted) = without(&|request| self.routes.reaches(request)).or_else(|| without(&leads_on))?;
-        trace.skip(branch, wanted, entries)
+        self.trace.row_that_refused(step).is_some() && self.leads_on(step) && self.is_new_place(request)
+    }
+
+    /// True for a poll's update or deletion without a key. It changes nothing in most polls.
+    fn searches_for_work(&self, step: EventId) -> bool {
+        let trace = self.trace;
+        let (Some((table, _)), Some(statement)) = (trace.touches(step), trace.statement(step)) else {
+            return false;
+        };
+        trace.is_poll(step) && trace.is_closing(step) && !is_by_key(trace.program, table, statement)
     }
 
     /// False for a step that writes to a relation that already contains the item.
     fn is_new_place(&self, request: &Request) -> bool {
         let written = self.trace.program.written_by(request);
-        !self.journey.entries.iter().any(|own| written.contains(&own.relation))
+        !self.journey.entries.iter().any(|held| written.contains(&held.relation))
+    }
+
+    /// The last pass with the item ended without a step that leads to the effect.
+    pub fn left_out(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let cause = self
+            .cause()
+            .and_then(|cause| trace.journeys.entry_of(cause, trace.trace));
+        for pass in self.journey.passes.iter().rev() {
+            if pass.end != PassOutcome::Done || self.handles_other_message(pass, cause) {
+                continue;
+            }
+            if let Some(skip) = self.left_out_in(pass) {
+                return Some(skip.reason);
+            }
+        }
+
+        self.open_rows().find_map(|row| {
+            let (_, look) = self.last_step_that_found(row)?;
+            trace.left_loop(look, row)
+        })
+    }
+
+    /// True for the pass of another message in the queue of the cause. Such a message can be about the same item.
+    fn handles_other_message(&self, pass: &Pass, cause: Option<Entry>) -> bool {
+        let (Some(message), Some(cause)) = (pass.message.map(entry), cause) else {
+            return false;
+        };
+        message.relation == cause.relation && message != cause && self.trace.history.batch(pass).is_empty()
+    }
+
+    fn last_step_that_found(&self, row: Entry) -> Option<(&'s Pass, EventId)> {
+        let mut steps = self.journey.steps_backwards();
+        steps.find(|(_, step)| self.trace.finds(*step, row))
+    }
+
+    /// Explains the branch that skipped the effect, or else a step on the way to it.
+    pub(super) fn left_out_in(&self, pass: &'s Pass) -> Option<Skip> {
+        let (branch, wanted) = self
+            .branch_without_effect(pass)
+            .or_else(|| self.branch_without_hand_over(pass))?;
+        self.trace.skip(branch, wanted, &self.journey.entries)
+    }
+
+    fn branch_without_effect(&self, pass: &'s Pass) -> Option<(&'s Branch, Pc)> {
+        self.trace.branch_without(pass, &self.journey.entries, |step, request| {
+            self.routes.reaches(request) && self.is_still_needed(pass, step, request)
+        })
+    }
+
+    fn branch_without_hand_over(&self, pass: &'s Pass) -> Option<(&'s Branch, Pc)> {
+        if pass.has_step(|step| self.journey.is_about(step) && self.sends_on(step)) {
+            return None;
+        }
+        self.trace.branch_without(pass, &self.journey.entries, |step, request| {
+            self.routes.leads_on(request) && self.is_new_place(request) && self.is_still_needed(pass, step, request)
+        })
+    }
+
+    /// False for a step that succeeded later, and for a deletion if a row is missing.
+    fn is_still_needed(&self, pass: &Pass, step: u16, request: &Request) -> bool {
+        if self.lacks_row && matches!(request.sql(), Some((_, Statement::Delete(_)))) {
+            return false;
+        }
+        let since = self.made().unwrap_or(0);
+        !self.journey.succeeded_later((pass.instance, step), since)
     }
 
     /// The rows of the item that no step has forwarded, the last one first.
     pub(super) fn open_rows(&self) -> impl Iterator<Item = Entry> {
-        let is_sent = |id| self.trace.failure(id).is_none() && self.reaches(id);
-        let is_done = self.journey.steps_backwards().any(|(_, id)| is_sent(id));
+        let mut steps = self.journey.steps_backwards();
+        let is_done = steps.any(|(_, step)| self.trace.failure(step).is_none() && self.reaches(step));
         let rows = self.journey.rows().rev();
         rows.filter(move |row| !is_done && !self.was_sent_on(*row))
     }
@@ -89,31 +146,54 @@ impl<'s> LostItem<'_, 's> {
 
     /// The position of a reader has moved past the item's row.
     pub fn behind_reader_position(&self) -> Option<Reason> {
-        let trace = self.trace;
+        self.open_rows().find_map(|row| self.passed_by_readers(row))
+    }
+
+    fn passed_by_readers(&self, row: Entry) -> Option<Reason> {
         // The reader may have copied the row to another table, from which it was then lost.
-        let is_last = |row: &Entry| self.closed().is_none_or(|(_, closed)| closed == *row);
-        self.open_rows().filter(is_last).find_map(|row| {
-            let mut asking = trace.asking(row);
-            let is_taker = |block: &TriggerBlock| self.routes.takers(row.relation).any(|own| own == *block);
-            let block_of = |used: &UsedStatement<'_>| trace.block_of_use(used).filter(is_taker);
-            asking.retain(|used| block_of(used).is_some());
-            // Prefer readers that send: a reader that only moves a shared position is on the route too.
-            let sends = |(.., request): (_, _, &Request)| {
-                self.routes.reaches(request) || !matches!(request, Request::Sql { .. }) && self.routes.leads_on(request)
-            };
-            asking
-                .sort_shared_by_key(|used| !block_of(used).is_some_and(|block| block.steps(trace.program).any(sends)));
-            asking.iter().all(|used| !used.unmet.is_empty()).then_some(())?;
-            let reason = asking.iter().find_map(|used| trace.behind_reader_position(used, row))?;
-            Some(reason.and(self.passed_over(row)))
+        if self.closed().is_some_and(|(_, closed)| closed != row) {
+            return None;
+        }
+        let mut readers = self.trace.asking(row);
+        readers.retain(|reader| self.is_in_taker(reader, row));
+        if readers.iter().any(|reader| reader.unmet.is_empty()) {
+            return None;
+        }
+
+        // Prefer readers that send: a reader that only moves a shared position is on the route too.
+        readers.sort_shared_by_key(|reader| !self.is_in_sender(reader));
+        let reason = readers
+            .iter()
+            .find_map(|reader| self.trace.behind_reader_position(reader, row))?;
+        Some(reason.and(self.passed_over(row)))
+    }
+
+    /// True if the block of a statement takes rows of this table towards the effect.
+    fn is_in_taker(&self, reader: &UsedStatement<'_>, row: Entry) -> bool {
+        let Some(block) = self.trace.block_of_use(reader) else {
+            return false;
+        };
+        self.routes.takers(row.relation).any(|taker| taker == block)
+    }
+
+    /// True if the block of a statement makes the effect, or leads to it by a message or a call.
+    fn is_in_sender(&self, reader: &UsedStatement<'_>) -> bool {
+        let Some(block) = self.trace.block_of_use(reader) else {
+            return false;
+        };
+        block.steps(self.trace.program).any(|(.., request)| {
+            let is_sql = matches!(request, Request::Sql { .. });
+            self.routes.reaches(request) || (!is_sql && self.routes.leads_on(request))
         })
     }
 
-    /// Why the last pass that found a row did not do its work.
+    /// Says why the last pass that found a row did not do its work.
     fn passed_over(&self, row: Entry) -> Option<Reason> {
         let trace = self.trace;
-        let (pass, look) = self.journey.steps_backwards().find(|(_, id)| trace.finds(*id, row))?;
-        let failure = trace.failures(pass).rfind(|own| self.journey.is_about(own.event));
+        let (pass, look) = self.last_step_that_found(row)?;
+        let failure = trace
+            .failures(pass)
+            .rfind(|failure| self.journey.is_about(failure.event));
         self.attempt_failed()
             .or_else(|| trace.state(trace.interruption(look).or(failure)))
             .or_else(|| trace.left_loop(look, row))
