@@ -1,8 +1,11 @@
 //! Reasons for a journey that forks: why there was a second attempt, and why nothing recognised it.
 
+mod different_key;
 mod found_again;
 mod found_at_work;
 mod let_through;
+mod memory_check;
+mod record_check;
 mod redelivery;
 mod unrecognised;
 
