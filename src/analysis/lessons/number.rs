@@ -18,18 +18,22 @@ pub(super) struct NumberExam {
     pub number: Number,
     outcome: LessonOutcome,
     extreme: Option<Extreme>,
-    /// Only for `holds`: the search until it is done, then its result.
+    /// The search for the bound while it runs. Only `holds` needs one.
     bound_search: Option<BoundSearch>,
+    /// The result of that search.
     bound: Option<Bound>,
-    /// Values of the slider that may have the outcome, the best first.
-    open: VecDeque<i64>,
-    /// The first of these values that has the outcome.
-    best: Option<Tried>,
-    scanning: Option<Tried>,
-    attempt: Option<Tried>,
+    /// Values of the slider that the scan has yet to try, the best first.
+    untried: VecDeque<i64>,
+    /// The value that the scan is trying.
+    scanning: Option<Trial>,
+    /// The first value of the scan that has the outcome.
+    best: Option<Trial>,
+    /// The value that is being graded.
+    attempt: Option<Trial>,
 }
 
-struct Tried {
+/// The runs of the design with one value of the number.
+struct Trial {
     value: i64,
     observation: Observation,
 }
@@ -43,60 +47,151 @@ impl NumberExam {
         extreme: Option<Extreme>,
         outcome: &LessonOutcome,
     ) -> Result<NumberExam, Wording> {
-        let numbers = bound::numbers(&start.text, &start.scenario);
-        let is_named = |number: &&Number| {
-            name == number.key() || name == number.kind.name() || name.parse().is_ok_and(|line| number.is_in_line(line))
-        };
-        let Some(number) = numbers.iter().find(is_named) else {
-            let keys = quoted(numbers.iter().map(Number::key));
-            return Err(Wording::of(|language| {
-                texts::lesson_no_number(language, &numbers.len(), &keys, &name)
-            }));
-        };
-        let is_bound = outcome.0 == [OutcomeClause::Sweep(SweepClause::Holds)];
+        let number = find_number(start, name)?;
+        let needs_bound = outcome.0 == [OutcomeClause::Sweep(SweepClause::Holds)];
         Ok(NumberExam {
-            bound_search: is_bound.then(|| BoundSearch::new(&start.text, &start.scenario, number)),
+            bound_search: needs_bound.then(|| BoundSearch::new(&start.text, &start.scenario, &number)),
             bound: None,
-            open: best_first(number.scale().values(), extreme),
+            untried: best_first(number.scale().values(), extreme),
             start: start.clone(),
-            number: number.clone(),
+            number,
             outcome: outcome.clone(),
             extreme,
-            best: None,
             scanning: None,
+            best: None,
             attempt: None,
         })
     }
 
     /// Returns the value in a text that differs from the start in nothing else.
     pub fn value_in(&self, text: &str, spent: &mut u64) -> Result<i64, Box<Grade>> {
-        let design = Loaded::read(text, spent).map_err(|_| Grade::altered(texts::exercise_unreadable))?;
-        let numbers = bound::numbers(text, &design.scenario);
-        let number = numbers.iter().find(|number| number.key() == self.number.key());
-        let value = number.and_then(|number| number.value);
-        let is_only_change = |value: &i64| {
-            let plain = |number: &Number, text: &str| number.with_value(text, *value);
-            number.is_some_and(|number| has_same_program(&plain(&self.number, &self.start.text), &plain(number, text)))
+        let Ok(design) = Loaded::read(text, spent) else {
+            return Err(Grade::altered(texts::exercise_unreadable).into());
         };
-        let label = |language| self.number.label(language);
         if has_same_program(&self.start.text, text) {
-            return Err(Grade::refused(|language| texts::lesson_choose_number(language, &label(language))).into());
+            let grade = Grade::refused(|language| texts::lesson_choose_number(language, &self.number.label(language)));
+            return Err(grade.into());
         }
-        let altered = || Grade::altered(|language| texts::lesson_only_number(language, &label(language))).into();
-        value.filter(is_only_change).ok_or_else(altered)
+        let Some(value) = self.only_changed_value(text, &design) else {
+            let grade = Grade::altered(|language| texts::lesson_only_number(language, &self.number.label(language)));
+            return Err(grade.into());
+        };
+        Ok(value)
     }
 
-    fn tried(&self, value: i64, spent: &mut u64) -> Option<Tried> {
-        let design = Loaded::read(&self.number.with_value(&self.start.text, value), spent).ok()?;
-        let observation = Observation::new(&design, self.outcome.needs_sweep(), spent);
-        Some(Tried { value, observation })
+    fn only_changed_value(&self, text: &str, design: &Loaded) -> Option<i64> {
+        let numbers = bound::numbers(text, &design.scenario);
+        let number = numbers.iter().find(|number| number.key() == self.number.key())?;
+        let value = number.value?;
+
+        // Write the value into both texts, so that its spelling makes no difference.
+        let expected = self.number.with_value(&self.start.text, value);
+        let found = number.with_value(text, value);
+        has_same_program(&expected, &found).then_some(value)
     }
 
-    /// Returns false if the bound has found a failure with this value.
-    fn is_within_bound(&self, value: i64) -> bool {
-        let rows = self.bound.iter().flat_map(|bound| &bound.rows);
-        let mut ranges = rows.filter_map(|row| row.at(value));
-        ranges.all(|range| range.outcome == bound::Outcome::Holds)
+    /// Returns `None` while there is work left.
+    pub fn solve(&mut self, spent: &mut u64) -> Option<Result<Solution, Wording>> {
+        if !self.proceed_scan(spent) {
+            return None;
+        }
+        if let Some(start_value) = self.number.value {
+            let grade = self.grade(start_value, spent)?;
+            if grade.standing == Standing::Right {
+                return Some(Err(Wording::of(texts::lesson_number_solved)));
+            }
+        }
+        Some(self.solution())
+    }
+
+    fn solution(&self) -> Result<Solution, Wording> {
+        let Some(best) = &self.best else {
+            let error = Wording::of(|language| texts::lesson_no_value(language, &self.number.label(language)));
+            return Err(error);
+        };
+        let facts = best.observation.facts(&self.outcome.0, LessonRun::headline);
+        let words = self.after_value(best.value, facts);
+        let text = best.observation.run.design.text.to_string();
+        Ok(Solution::new(Attempt::Number(best.value), words, text))
+    }
+
+    /// Returns `None` while there is work left.
+    pub fn grade(&mut self, value: i64, spent: &mut u64) -> Option<Grade> {
+        if self.attempt.as_ref().is_none_or(|attempt| attempt.value != value) {
+            self.attempt = self.begin_trial(value, spent);
+        }
+        let Some(attempt) = &mut self.attempt else {
+            return Some(Grade::refused(texts::exercise_unreadable));
+        };
+        if !attempt.observation.proceed(spent) {
+            return None;
+        }
+
+        let has_outcome = attempt.observation.meets(&self.outcome) == Some(true);
+        if has_outcome && !self.proceed_comparison(spent) {
+            return None;
+        }
+
+        let attempt = self.attempt.as_ref()?;
+        if !has_outcome {
+            return Some(self.grade_without_outcome(attempt, spent));
+        }
+        Some(self.grade_with_outcome(attempt))
+    }
+
+    fn grade_without_outcome(&self, attempt: &Trial, spent: &mut u64) -> Grade {
+        let observation = &attempt.observation;
+        let mut clauses = self.outcome.0.iter().copied();
+        let Some(false_clause) = clauses.find(|clause| observation.is_true(*clause) == Some(false)) else {
+            return Grade::not_yet(self.after_value(attempt.value, observation.open_reason()));
+        };
+
+        let (detail, scene) = reply::to_clause(observation, false_clause, spent);
+        let facts = observation.facts(&[false_clause], LessonRun::result);
+        Grade {
+            detail,
+            scene: Some(scene),
+            ..Grade::not_yet(self.after_value(attempt.value, facts))
+        }
+    }
+
+    fn grade_with_outcome(&self, attempt: &Trial) -> Grade {
+        if let Some(objection) = self.objection(attempt.value) {
+            return Grade::not_yet(self.after_value(attempt.value, objection));
+        }
+        let facts = attempt.observation.facts(&self.outcome.0, LessonRun::result);
+        Grade::right(self.after_value(attempt.value, facts))
+    }
+
+    /// Says why a value is not right although its runs have the outcome.
+    fn objection(&self, value: i64) -> Option<Wording> {
+        if !self.is_within_bound(value) {
+            return Some(Wording::of(texts::lesson_other_timing));
+        }
+        let best = self.best.as_ref()?.value;
+        match self.extreme? {
+            Extreme::Smallest if value > best => Some(Wording::of(texts::lesson_smaller_value)),
+            Extreme::Largest if value < best => Some(Wording::of(texts::lesson_larger_value)),
+            _ => None,
+        }
+    }
+
+    /// Puts a sentence such as "Visibility timeout: 41 s." before the words.
+    fn after_value(&self, value: i64, words: Wording) -> Wording {
+        let named = Wording::of(|language| {
+            let label = self.number.label(language);
+            let shown = self.number.shown(value, language);
+            format!("{label}: {shown}.")
+        });
+        Wording::joined([named, words])
+    }
+
+    /// Returns true when all is known that [`NumberExam::objection`] compares a value with.
+    fn proceed_comparison(&mut self, spent: &mut u64) -> bool {
+        match self.extreme {
+            Some(_) => self.proceed_scan(spent),
+            None => self.proceed_bound(spent),
+        }
     }
 
     /// Returns true when the bound is known, or is not needed.
@@ -109,128 +204,78 @@ impl NumberExam {
         *spent += search.work_done().saturating_sub(before);
         if is_done {
             let bound = search.bound();
-            let values = bound.scale.values();
-            (self.bound, self.bound_search) = (Some(bound), None);
-            self.open = best_first(values.filter(|value| self.is_within_bound(*value)), self.extreme);
+            self.keep_bound(bound);
         }
         false
     }
 
-    /// Returns true when the search has ended, with or without a best value.
+    /// Ends the search for the bound, and limits the scan to the values within it.
+    fn keep_bound(&mut self, bound: Bound) {
+        let values = bound.scale.values();
+        self.bound = Some(bound);
+        self.bound_search = None;
+        self.untried = best_first(values.filter(|value| self.is_within_bound(*value)), self.extreme);
+    }
+
+    /// Returns false if the bound has found a failure with this value.
+    fn is_within_bound(&self, value: i64) -> bool {
+        let Some(bound) = &self.bound else {
+            return true;
+        };
+        let mut ranges = bound.rows.iter().filter_map(|row| row.at(value));
+        ranges.all(|range| range.outcome == bound::Outcome::Holds)
+    }
+
+    /// Returns true when the scan has ended, with or without a best value.
     fn proceed_scan(&mut self, spent: &mut u64) -> bool {
         if !self.proceed_bound(spent) {
             return false;
         }
-        if self
-            .scanning
-            .as_mut()
-            .is_some_and(|tried| !tried.observation.proceed(spent))
+        if let Some(trial) = &mut self.scanning
+            && !trial.observation.proceed(spent)
         {
             return false;
         }
-        if let Some(tried) = self.scanning.take().filter(|tried| self.is_met(tried)) {
-            self.best = Some(tried);
-            self.open.clear();
+
+        if let Some(trial) = self.scanning.take()
+            && self.is_met(&trial)
+        {
+            self.best = Some(trial);
+            self.untried.clear();
         }
-        let Some(value) = self.open.pop_front() else {
+        let Some(value) = self.untried.pop_front() else {
             return true;
         };
-        self.scanning = self.tried(value, spent);
+        self.scanning = self.begin_trial(value, spent);
         false
     }
 
-    fn is_met(&self, tried: &Tried) -> bool {
-        tried.observation.meets(&self.outcome) == Some(true) && self.is_within_bound(tried.value)
+    fn is_met(&self, trial: &Trial) -> bool {
+        trial.observation.meets(&self.outcome) == Some(true) && self.is_within_bound(trial.value)
     }
 
-    pub fn solve(&mut self, spent: &mut u64) -> Option<Result<Solution, Wording>> {
-        self.proceed_scan(spent).then_some(())?;
-        if let Some(value) = self.number.value
-            && self.grade(value, spent)?.standing == Standing::Right
-        {
-            return Some(Err(Wording::of(texts::lesson_number_solved)));
-        }
-        let Some(best) = &self.best else {
-            return Some(Err(Wording::of(|language| {
-                texts::lesson_no_value(language, &self.number.label(language))
-            })));
-        };
-        let text = best.observation.run.design.text.to_string();
-        let words = Wording::joined([
-            self.named(best.value),
-            best.observation.facts(&self.outcome.0, LessonRun::headline),
-        ]);
-        Some(Ok(Solution::new(Attempt::Number(best.value), words, text)))
-    }
-
-    /// "Visibility timeout: 41 s."
-    fn named(&self, value: i64) -> Wording {
-        Wording::of(|language| {
-            format!(
-                "{}: {}.",
-                self.number.label(language),
-                self.number.shown(value, language)
-            )
-        })
-    }
-
-    pub fn grade(&mut self, value: i64, spent: &mut u64) -> Option<Grade> {
-        if self.attempt.as_ref().is_none_or(|tried| tried.value != value) {
-            self.attempt = self.tried(value, spent);
-        }
-        let Some(attempt) = &mut self.attempt else {
-            return Some(Grade::refused(texts::exercise_unreadable));
-        };
-        attempt.observation.proceed(spent).then_some(())?;
-        if attempt.observation.meets(&self.outcome) != Some(true) {
-            let (observation, outcome) = (&self.attempt.as_ref()?.observation, &self.outcome);
-            return Some(refuted(self.named(value), observation, outcome, spent));
-        }
-        let is_known = if self.extreme.is_some() {
-            self.proceed_scan(spent)
-        } else {
-            self.proceed_bound(spent)
-        };
-        is_known.then_some(())?;
-        let facts = self
-            .attempt
-            .as_ref()?
-            .observation
-            .facts(&self.outcome.0, LessonRun::result);
-        let with_value = |result| Wording::joined([self.named(value), result]);
-        Some(match self.objection(value) {
-            Some(objection) => Grade::not_yet(with_value(objection)),
-            None => Grade::right(with_value(facts)),
-        })
-    }
-
-    /// Says why a value is not right although its runs have the outcome.
-    fn objection(&self, value: i64) -> Option<Wording> {
-        if !self.is_within_bound(value) {
-            return Some(Wording::of(texts::lesson_other_timing));
-        }
-        let best = self.best.as_ref()?.value;
-        match self.extreme? {
-            Extreme::Smallest => (value > best).then(|| Wording::of(texts::lesson_smaller_value)),
-            Extreme::Largest => (value < best).then(|| Wording::of(texts::lesson_larger_value)),
-        }
+    /// Returns `None` if the text has an error with this value.
+    fn begin_trial(&self, value: i64, spent: &mut u64) -> Option<Trial> {
+        let text = self.number.with_value(&self.start.text, value);
+        let design = Loaded::read(&text, spent).ok()?;
+        let observation = Observation::new(&design, self.outcome.needs_sweep(), spent);
+        Some(Trial { value, observation })
     }
 }
 
-fn refuted(value: Wording, observation: &Observation, outcome: &LessonOutcome, spent: &mut u64) -> Grade {
-    let mut clauses = outcome.0.iter().copied();
-    let Some(clause) = clauses.find(|clause| observation.is_true(*clause) == Some(false)) else {
-        return Grade::not_yet(Wording::joined([value, observation.open_reason()]));
-    };
-    let (detail, scene) = reply::to_clause(observation, clause, spent);
-    Grade {
-        detail,
-        scene: Some(scene),
-        ..Grade::not_yet(Wording::joined([
-            value,
-            observation.facts(&[clause], LessonRun::result),
-        ]))
+fn find_number(design: &Loaded, name: &str) -> Result<Number, Wording> {
+    let numbers = bound::numbers(&design.text, &design.scenario);
+    if let Some(number) = numbers.iter().find(|number| has_name(number, name)) {
+        return Ok(number.clone());
     }
+    let keys = quoted(numbers.iter().map(Number::key));
+    let error = Wording::of(|language| texts::lesson_no_number(language, &numbers.len(), &keys, &name));
+    Err(error)
+}
+
+/// A lesson names a number by its key, its kind or its line.
+fn has_name(number: &Number, name: &str) -> bool {
+    name == number.key() || name == number.kind.name() || name.parse().is_ok_and(|line| number.is_in_line(line))
 }
 
 fn best_first(ascending: impl Iterator<Item = i64>, extreme: Option<Extreme>) -> VecDeque<i64> {

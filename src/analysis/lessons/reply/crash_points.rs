@@ -8,31 +8,31 @@ use crate::analysis::lessons::run::LessonRun;
 use crate::analysis::lessons::{Scene, Wording};
 use crate::analysis::verdict;
 use crate::base::texts;
-use crate::model::program::{Fault, FaultKind};
+use crate::model::program::{Fault, FaultKind, FindingKind};
+
+/// The purpose of the run that a reply shows.
+#[derive(Clone, Copy)]
+enum Role {
+    /// The run has a failure that the clause rules out.
+    Refutation,
+    /// The run lacks the failure that the clause predicts.
+    Example,
+}
 
 pub(super) fn reply(observation: &Observation, believed: SweepClause, spent: &mut u64) -> (Wording, Scene) {
-    let refuting = refuting(observation, believed);
-    let Some(shown) = refuting.or_else(|| example(observation, believed, spent)) else {
+    let Some((shown, role)) = run_to_show(observation, believed, spent) else {
         return (belief(believed), observation.run.scene(None));
     };
     let run = LessonRun::new(&observation.run.design, &shown.faults, spent);
-    let kind = believed.kind().filter(|_| refuting.is_some());
-    let mut findings = run.assessment.findings.clone();
-    findings.retain(|finding| kind.is_none_or(|kind| finding.kind == kind));
-    let result = match findings.first() {
-        Some(worst) => Wording::of(|language| verdict::sentence(worst, &run.design.scenario, language)),
-        None => run.result(),
+    let kind = match role {
+        Role::Refutation => believed.kind(),
+        Role::Example => None,
     };
-    let crash = shown.faults.last().filter(|fault| fault.kind() == FaultKind::Crash);
-    let lead = Wording::of(
-        |language| match crash.map(|crash| describe::fault(crash, &run.trace.program, language)) {
-            None => texts::lesson_refuted_without_crash(language).to_owned(),
-            Some(crash) if refuting.is_some() => texts::lesson_refuting_crash(language, &crash),
-            Some(crash) => texts::lesson_example_crash(language, &crash),
-        },
-    );
-    let event = decisive_event(&run, kind).or_else(|| *run.trace.struck.last()?);
-    (Wording::joined([belief(believed), lead, result]), run.scene(event))
+
+    let words = Wording::joined([belief(believed), introduction(shown, role, &run), result(&run, kind)]);
+    let last_fault_event = run.trace.struck.last().copied().flatten();
+    let event = decisive_event(&run, kind).or(last_fault_event);
+    (words, run.scene(event))
 }
 
 fn belief(believed: SweepClause) -> Wording {
@@ -47,29 +47,86 @@ fn belief(believed: SweepClause) -> Wording {
     })
 }
 
+/// Names the crash of the run that is shown.
+fn introduction(shown: &SweptRun, role: Role, run: &LessonRun) -> Wording {
+    let Some(crash) = shown.faults.last().filter(|fault| fault.kind() == FaultKind::Crash) else {
+        return Wording::of(texts::lesson_refuted_without_crash);
+    };
+    Wording::of(|language| {
+        let crash = describe::fault(crash, &run.trace.program, language);
+        match role {
+            Role::Refutation => texts::lesson_refuting_crash(language, &crash),
+            Role::Example => texts::lesson_example_crash(language, &crash),
+        }
+    })
+}
+
+/// States the worst finding of a kind, or of any kind. Without one, states the result of the run.
+fn result(run: &LessonRun, kind: Option<FindingKind>) -> Wording {
+    let mut findings = run.assessment.findings.iter();
+    let Some(worst) = findings.find(|finding| kind.is_none_or(|kind| finding.kind == kind)) else {
+        return run.result();
+    };
+    Wording::of(|language| verdict::sentence(worst, &run.design.scenario, language))
+}
+
+fn run_to_show<'o>(
+    observation: &'o Observation,
+    believed: SweepClause,
+    spent: &mut u64,
+) -> Option<(&'o SweptRun, Role)> {
+    if let Some(run) = refuting(observation, believed) {
+        return Some((run, Role::Refutation));
+    }
+    let run = example(observation, believed, spent)?;
+    Some((run, Role::Example))
+}
+
 /// Returns the first run with a failure beyond those that the clause allows.
 fn refuting(observation: &Observation, believed: SweepClause) -> Option<&SweptRun> {
-    let shows = |run: &&SweptRun| run.shows(believed);
     match believed {
-        SweepClause::Holds | SweepClause::Never(_) => observation.swept.iter().find(shows),
-        SweepClause::FailsAt(count) => observation.crashed().iter().filter(shows).nth(count),
+        SweepClause::Holds | SweepClause::Never(_) => observation.swept.iter().find(|run| run.shows(believed)),
+        SweepClause::FailsAt(allowed) => {
+            let mut failing = observation.crashed().iter().filter(|run| run.shows(believed));
+            failing.nth(allowed)
+        }
         SweepClause::Fails | SweepClause::Sometimes(_) => None,
     }
 }
 
-/// Returns a crash without the predicted failure. Prefers one with another failure, then the crash that the learner most likely meant: that
-/// of the design, or the one right after the first effect.
+/// Returns a crash without the predicted failure. Prefers one with another failure, then the crash that the learner most likely meant.
 fn example<'o>(observation: &'o Observation, believed: SweepClause, spent: &mut u64) -> Option<&'o SweptRun> {
-    let without = LessonRun::new(&observation.run.design, &observation.swept.first()?.faults, spent);
-    let effects = verdict::effect_events(&without.design.scenario, &without.trace.last);
-    let effect = effects.into_iter().flatten().next();
-    let suspect = without.trace.crash_points.iter().find(|point| point.after >= effect);
-    let written = observation.run.design.crashes_and_others().0.into_iter().next();
-    let suspect = written.or_else(|| Some(Fault::Crash(suspect?.point.clone(), None)));
-    let is_suspect = |run: &&SweptRun| matches!((run.faults.last(), &suspect), (Some(Fault::Crash(point, _)), Some(Fault::Crash(other, _))) if point == other);
-    let others = || observation.crashed().iter().filter(|run| !run.shows(believed));
-    let broken = others().find(|run| run.verdict.kind().is_some());
-    broken
-        .or_else(|| others().find(is_suspect))
-        .or_else(|| others().next_back())
+    let without_crash = LessonRun::new(&observation.run.design, &observation.swept.first()?.faults, spent);
+    let candidates = Vec::from_iter(observation.crashed().iter().filter(|run| !run.shows(believed)));
+
+    if let Some(broken) = candidates.iter().find(|run| run.verdict.kind().is_some()) {
+        return Some(broken);
+    }
+    if let Some(crash) = likely_crash(observation, &without_crash)
+        && let Some(meant) = candidates.iter().find(|run| has_same_crash_point(run, &crash))
+    {
+        return Some(meant);
+    }
+    candidates.last().copied()
+}
+
+/// Returns the crash of the design, or else the one right after the first effect.
+fn likely_crash(observation: &Observation, without_crash: &LessonRun) -> Option<Fault> {
+    let (written, _) = observation.run.design.crashes_and_others();
+    if let Some(crash) = written.into_iter().next() {
+        return Some(crash);
+    }
+
+    let trace = &without_crash.trace;
+    let effects = verdict::effect_events(&without_crash.design.scenario, &trace.last);
+    let first_effect = effects.into_iter().flatten().next();
+    let after_effect = trace.crash_points.iter().find(|point| point.after >= first_effect)?;
+    Some(Fault::Crash(after_effect.point.clone(), None))
+}
+
+fn has_same_crash_point(run: &SweptRun, crash: &Fault) -> bool {
+    match (run.faults.last(), crash) {
+        (Some(Fault::Crash(point, _)), Fault::Crash(other, _)) => point == other,
+        _ => false,
+    }
 }
