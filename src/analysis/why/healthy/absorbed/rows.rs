@@ -72,10 +72,16 @@ impl Guard<'_, '_> {
         if !trace.commits(row).any(|commit| self.is_by_earlier_attempt(commit)) {
             return None;
         }
-        if goes_on_working(trace, step) || has_sent(trace, step) {
+        if !self.result_stopped_work() || goes_on_working(trace, step) || has_sent(trace, step) {
             return None;
         }
         say!(trace, [step] => survived_copy_found(place(table), who(step)))
+    }
+
+    /// True if a branch on the result left out work. A select that only locks or loads a row protects nothing by finding it.
+    fn result_stopped_work(&self) -> bool {
+        let mut tests = self.trace.branches_on(self.step);
+        tests.any(|branch| self.trace.work_left_out(branch).is_some())
     }
 
     /// True for an earlier commit by another pass of the same block, for the same message or item.
