@@ -46,6 +46,18 @@ fn the_answers_of_a_bet_get_room_before_its_program() {
 }
 
 #[test]
+fn the_picture_of_a_prediction_gets_room_before_its_program_on_a_phone() {
+    let is_whole =
+        "(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight + 1)(document.querySelector('.picture'))";
+    with_page(async |page| {
+        page.resize(390, 664).await;
+        page.open("predict/1/O5.7ay7").await;
+        page.wait_until("document.querySelector('.lesson-program[open]')").await;
+        page.becomes(is_whole, true).await;
+    });
+}
+
+#[test]
 fn the_stories_fit_a_laptop() {
     assert_one_screen(1366, 680, &["en-US", "de-DE"]);
 }
