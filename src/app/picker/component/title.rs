@@ -75,10 +75,9 @@ fn scene(language: Language, header: &view::Header, ask: &Callback<Command>) -> 
     let repeated = header.origin.strip_suffix(ending).unwrap_or_default();
     // The band must not grow when the crash is dropped.
     let priority = (header.change == PresetChange::Faults && !header.origin.is_empty()).then_some("cause");
-    let (first, rest) = if header.origin.is_empty() {
-        split_first(about)
-    } else {
-        ("", about)
+    let (first, rest) = match priority {
+        Some(_) => ("", about),
+        None => split_first(about),
     };
     html! {
         <>
@@ -89,7 +88,7 @@ fn scene(language: Language, header: &view::Header, ask: &Callback<Command>) -> 
                         onclick={open_original(header, ask)}><span class="scenario-repeated">{ repeated }</span>{ ending }</a>{ "." }
                 </span>
             </span>
-            <span>{ first }</span>
+            <span>{ " " }{ first }</span>
             <span>{ for sentences(rest).into_iter().map(optional) }</span>
         </>
     }
