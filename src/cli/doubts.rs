@@ -92,13 +92,17 @@ impl DoubtReport {
             .collect()
     }
 
+    /// The link to its run. If the address of the page is unknown, the command that opens the run.
+    pub(super) fn run_address(&self) -> Option<String> {
+        let link = self.link.as_ref()?;
+        let address = PageAddress { url: None }.link(&link[1..]);
+        Some(address.unwrap_or_else(|| format!("crashpoint open '{link}'")))
+    }
+
     /// Says how to watch its run; empty if it has none.
     fn way_to_run(&self) -> String {
-        match (&self.link, &self.fault) {
-            (Some(link), _) => match (PageAddress { url: None }).link(&link[1..]) {
-                Some(address) => format!("Watch that run: {address}"),
-                None => format!("Watch that run: crashpoint open '{link}'"),
-            },
+        match (self.run_address(), &self.fault) {
+            (Some(address), _) => format!("Watch that run: {address}"),
             (None, Some(fault)) => format!("The text is too long for a link. That run has the line `{fault}`."),
             (None, None) => String::new(),
         }

@@ -3,7 +3,8 @@
 use super::documents::{LineRemark, SourceFile};
 use super::findings::{CheckFinding, findings};
 use super::problem::{CheckProblem, ExaminedScenario};
-use super::sentences::with_code;
+use super::sentences::{with_address, with_code};
+use crate::cli::doubts::DoubtReport;
 use crate::cli::terminal::{ERROR, STRONG, WARNING, painted, print_note};
 use crate::export::share::markdown;
 use serde_json::{Value, json};
@@ -90,6 +91,7 @@ pub fn markdown(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Resu
             let problem = finding.first;
             let place = markdown::code(&format!("{}:{}", scenario.file.name, problem.line));
             let mut item = format!("- {place} {}\n", with_code(&problem.message));
+            let address = problem.doubt.as_ref().and_then(DoubtReport::run_address);
             let extent = finding.extent();
             let notes = [
                 Some(&*problem.why),
@@ -97,7 +99,7 @@ pub fn markdown(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Resu
                 answers.take_if(|_| problem.promise.is_some()),
             ];
             for note in notes.into_iter().flatten().filter(|note| !note.is_empty()) {
-                item += &format!("  <br>{}\n", with_code(note));
+                item += &format!("  <br>{}\n", with_address(note, address.as_deref()));
             }
             size += item.len();
             if size > LIST_MAX {
