@@ -32,7 +32,7 @@ stopped-at-limit = Stopped at the limit of a run: { $events } events, { $time }.
 stopped-endless = Stopped after { $time }, because the run only repeats itself.
 # Arguments: $new, $old
 fault-has-former-name = A fault line still names `{ $old }`, which seems to be `{ $new }` now.
-rename-in-faults = Rename it there, too
+rename-in-faults = Rename it there
 show-failure = Show a failure
 result-open = Playing
 result-at-end = The result comes at the end of the run.
