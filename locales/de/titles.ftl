@@ -3,6 +3,7 @@
 title-origin = geändert aus „{ $design }“
 title-added = { $part } ergänzt
 title-removed = { $part } entfernt
+title-renamed = { $old } in { $new } umbenannt
 title-edited = Geändert: { $parts }
 title-reordered = Vertauscht: { $parts }
 title-switch = { $kind ->

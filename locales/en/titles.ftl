@@ -3,6 +3,8 @@
 title-origin = changed from “{ $design }”
 title-added = { $part } added
 title-removed = { $part } removed
+# Arguments: $new, $old
+title-renamed = { $old } renamed to { $new }
 title-edited = Changed: { $parts }
 title-reordered = Reordered: { $parts }
 title-switch = { $kind ->

@@ -6,6 +6,7 @@
 
 mod changes;
 mod queues;
+mod renaming;
 
 use super::link::earlier;
 use crate::analysis::translated::capitalised;

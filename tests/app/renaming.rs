@@ -42,6 +42,7 @@ fn the_card_brings_the_bolt_of_a_renamed_service_back() {
     update(&mut model, ResultMessage::Accept(AdviceAction::RenameInFaults));
     assert_eq!(faults(&model), ["crash after Store.commit.1 restart 5s"]);
     assert_eq!((verdict(&model), view(&model).timeline.markers.len()), (LOST, 1));
+    assert_eq!(view(&model).header.title, "Shop renamed to Store");
 }
 
 #[test]

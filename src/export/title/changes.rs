@@ -1,6 +1,7 @@
 //! The changes from one design to another, each in a few words.
 
 use super::queues::changed_queues;
+use super::renaming::renamed_service;
 use crate::analysis::bound::{self, Number, NumberKind};
 use crate::analysis::edits::switches::{self, Setting, SwitchKind};
 use crate::analysis::edits::{DiffLine, LineChange, difference};
@@ -27,6 +28,12 @@ impl DesignChanges {
     /// The designs must differ in their code.
     pub fn between(before: Design<'_>, now: Design<'_>, language: Language) -> DesignChanges {
         let mut changes = DesignChanges::default();
+        // The switches of a renamed service would pass for new ones.
+        if let Some((old, new)) = renamed_service(&blocks(before.0), &blocks(now.0)) {
+            changes.replaced.push(texts::title_renamed(language, &new, &old));
+            return changes;
+        }
+
         let [old, new] = [before, now].map(|(text, scenario)| switches::settings(text, scenario));
         for setting in &new {
             changes.add_setting(old.iter().find(|own| own.key == setting.key), setting, language);

@@ -47,8 +47,7 @@ fn the_answers_of_a_bet_get_room_before_its_program() {
 
 #[test]
 fn the_picture_of_a_prediction_gets_room_before_its_program_on_a_phone() {
-    let is_whole =
-        "(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight + 1)(document.querySelector('.picture-sheet'))";
+    let is_whole = "(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight + 1)(document.querySelector('.picture-sheet'))";
     with_page(async |page| {
         page.resize(390, 664).await;
         page.open("predict/1/O5.7ay7").await;
