@@ -38,6 +38,7 @@ fn the_card_brings_the_bolt_of_a_renamed_service_back() {
     rename(&mut model, "Shop", "Store");
     assert_eq!(view(&model).timeline.markers, []);
     assert!(offers_renaming(&model));
+    assert_eq!(view(&model).header.title, "Shop renamed to Store");
 
     update(&mut model, ResultMessage::Accept(AdviceAction::RenameInFaults));
     assert_eq!(faults(&model), ["crash after Store.commit.1 restart 5s"]);
