@@ -18,7 +18,6 @@ mod comparison;
 mod copy_source;
 mod crash_harm;
 mod crash_sweep;
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) mod deciding_defaults;
 mod design_check;
 mod doubt;
