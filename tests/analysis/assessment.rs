@@ -235,7 +235,7 @@ fn a_refused_insert_is_no_protection_if_the_work_goes_on() {
         let explanation = crashpoint::analysis::verdict::Explainer::new(&scenario, &trace).why_healthy();
         explanation.conclusion(&scenario.program, Language::En)
     };
-    assert!(why("").contains("the work was skipped"), "{}", why(""));
+    assert!(why("").contains("The duplicate was skipped"), "{}", why(""));
     let paying = why("    call bank (id = m.id)\n");
     assert!(paying.contains("went on with its work"), "{paying}");
 }

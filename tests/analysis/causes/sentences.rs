@@ -440,7 +440,7 @@ fn a_run_is_told_as_it_happened() {
         ("retry-meets-own-row", "Worker#1 crashed", "nothing does the rest"),
         (
             "inbox-in-batch-crashes",
-            "so the work was skipped",
+            "The duplicate was skipped",
             "went on with its work",
         ),
         (
