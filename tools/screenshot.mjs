@@ -3,7 +3,7 @@
 // The folder gets the pictures of docs/first-ten-minutes.md, whose steps are followed on the page.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { withChromium } from './chromium.mjs';
-import { drag, open, rest } from './gestures.mjs';
+import { drag, mouse, open, rest } from './gestures.mjs';
 
 const [folder, file, pictures] = process.argv.slice(2);
 if (!file) {
@@ -56,6 +56,9 @@ async function expectWords(tab, ...quotations) {
  * @param {string} last Selector of that element.
  */
 async function savePart(tab, name, last) {
+  // A pointer that rests on an item highlights its whole way.
+  await mouse(tab, 'mouseMoved', { x: 0, y: 0 }, 0);
+  await rest(tab);
   const clip = await tab.run((/** @type {string} */ selector) => {
     const y = document.querySelector('.verdict').getBoundingClientRect().top - 4;
     const { x, width } = document.querySelector('main').getBoundingClientRect();
