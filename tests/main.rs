@@ -1,7 +1,9 @@
 //! The native tests, as one program: each further program would be linked, and compile the library's generic code, once more.
-//! `cargo test --test main search::` runs one module. Cargo.toml lists the other programs.
+//! `cargo test --test main search::` runs one module. The README beside this file lists the other programs.
 #![forbid(unsafe_code)]
 
+#[path = "support/program.rs"]
+mod program;
 mod support;
 #[path = "support/texts.rs"]
 mod texts;
@@ -19,13 +21,15 @@ mod project;
 use std::fs;
 use std::path::Path;
 
-/// The root of the checkout, for the modules that `tests/external` shares.
-const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+/// The root of the checkout.
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
+
+const MANIFESTS: [&str; 2] = [include_str!("../Cargo.toml"), include_str!("Cargo.toml")];
 
 /// Cargo does not look for test files here, so one that nobody declares would never run.
 #[test]
 fn every_test_file_is_a_module_or_a_program() {
-    assert_declared(Path::new("tests/main.rs"));
+    assert_declared(&Path::new(ROOT).join("tests/main.rs"));
 }
 
 /// Checks the files and folders beside a `main.rs` or `mod.rs`, and those below them.
@@ -44,7 +48,8 @@ fn assert_declared(parent: &Path) {
             .into_iter()
             .find(|file| file.exists());
         let is_code = inner.is_some() || path.extension().is_some_and(|extension| extension == "rs");
-        let is_program = include_str!("../Cargo.toml").contains(&format!("[[test]]\nname = \"{name}\""));
+        let entry = format!("[[test]]\nname = \"{name}\"");
+        let is_program = MANIFESTS.iter().any(|manifest| manifest.contains(&entry));
         if !is_code || is_program {
             continue;
         }

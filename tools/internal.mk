@@ -192,7 +192,7 @@ tools-conformance: tools-cargo
 # Adds the public items of this commit to the released ones.
 # Rustdoc's JSON is not stable; its format is that of the version in rust-toolchain.toml.
 list-items: tools-cargo tools-lint
-	@RUSTC_BOOTSTRAP=1 cargo rustdoc -q --locked --lib --target-dir target/items -- -Zunstable-options --output-format json --document-hidden-items
+	@RUSTC_BOOTSTRAP=1 cargo rustdoc -q --locked -p crashpoint --lib --target-dir target/items -- -Zunstable-options --output-format json --document-hidden-items
 	@$(WITH) node tools/items.mjs target/items/doc/crashpoint.json tests/released/items.rs $$(git rev-parse --short=7 HEAD)
 
 # ---- Names of earlier releases

@@ -9,14 +9,11 @@ use crashpoint::app::core::session::{StartOptions, ThemeChoice};
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::FaultFilter;
 use std::collections::BTreeMap;
-use std::process;
 use std::rc::Rc;
 
 /// Returns each crash point with its verdict, as `sweep --json` prints it.
 fn swept_by_command_line(id: &str) -> Vec<(String, String)> {
-    let output = process::Command::new(env!("CARGO_BIN_EXE_crashpoint"))
-        .args(["sweep", id, "--json"])
-        .output();
+    let output = crate::program::command().args(["sweep", id, "--json"]).output();
     let report: serde_json::Value =
         serde_json::from_slice(&output.expect("the program can be started").stdout).expect("one JSON object");
     let points = report["points"].as_array().expect("points").iter();

@@ -46,6 +46,8 @@ mod own_flow;
 mod panels;
 mod picker;
 mod play_head;
+#[path = "../support/program.rs"]
+mod program;
 #[path = "../support/random.rs"]
 mod random;
 mod random_user;
@@ -64,6 +66,9 @@ mod typing;
 #[path = "../support/random_user.rs"]
 mod user;
 mod waits;
+
+/// The root of the checkout.
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 fn update(model: &mut Model, message: impl Into<PageMessage>) -> Vec<Effect> {
     crashpoint::app::update(model, message).effects

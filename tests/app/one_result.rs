@@ -13,12 +13,12 @@ use std::io::Write;
 use std::process::Stdio;
 
 fn doubtful(name: &str) -> String {
-    let path = format!("{}/tests/fixtures/doubts/{name}.crash", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/fixtures/doubts/{name}.crash", crate::ROOT);
     std::fs::read_to_string(path).expect("a fixture")
 }
 
 fn printed(arguments: &[&str], text: &str) -> String {
-    let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+    let mut command = crate::program::command();
     let piped = command
         .args(arguments)
         .arg("-")

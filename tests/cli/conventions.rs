@@ -43,7 +43,9 @@ pub(crate) fn commands() -> Vec<String> {
 
 #[test]
 fn the_version_is_that_of_the_package() {
-    let expected = format!("crashpoint {}\n", env!("CARGO_PKG_VERSION"));
+    let mut manifest = include_str!("../../Cargo.toml").lines();
+    let version = manifest.find_map(|line| line.strip_prefix("version = "));
+    let expected = format!("crashpoint {}\n", version.expect("a version").trim_matches('"'));
     assert_eq!([out(&["--version"]), out(&["-V"])], [&*expected; 2]);
 }
 

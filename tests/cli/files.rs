@@ -3,7 +3,7 @@
 use super::{File, command, crashpoint, error, json, out, status};
 
 fn fixture(name: &str) -> String {
-    format!("{}/tests/fixtures/files/{name}", env!("CARGO_MANIFEST_DIR"))
+    format!("{}/tests/fixtures/files/{name}", crate::ROOT)
 }
 
 fn read(name: &str) -> String {

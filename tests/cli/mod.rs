@@ -19,7 +19,7 @@ use std::process::{Command, Output};
 
 /// The program, without the variables that change its output.
 fn command(arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+    let mut command = crate::program::command();
     for variable in ["CRASHPOINT_URL", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE"] {
         command.env_remove(variable);
     }

@@ -29,7 +29,7 @@ fn folder() -> Folder {
 }
 
 fn command(folder: &Folder, arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+    let mut command = crate::program::command();
     command
         .current_dir(&folder.0)
         .args(["open", "--page", "page"])
@@ -260,10 +260,8 @@ fn the_browser_gets_the_address_and_without_one_the_page_is_still_served() {
 fn a_program_without_the_page_says_how_to_get_it() {
     let folder = folder();
     assert!(error(command(&folder, &[]).args(["--page", "."])).contains("no built page in this folder"));
-    if !cfg!(feature = "page") || cfg!(all(feature = "test-app", debug_assertions)) {
-        let message = error(Command::new(env!("CARGO_BIN_EXE_crashpoint")).arg("open"));
-        assert!(message.contains("cargo install --locked --features page"));
-    }
+    let message = error(crate::program::command().arg("open"));
+    assert!(message.contains("cargo install --locked --features page"));
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! The command `share`: a comment and a picture that a stranger understands.
 
-use std::process::{Command, Output};
+use std::process::Output;
 
 fn share(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_crashpoint"))
+    crate::program::command()
         .arg("share")
         .args(arguments)
         .output()
@@ -56,7 +56,7 @@ fn a_design_without_a_crash_is_shown_with_its_worst_one() {
     assert!(comment.starts_with("**≡ Duplicate: 1 order → 2 events**"), "{comment}");
     // The link opens what is shown.
     let link = comment.rsplit("](").next().and_then(|rest| rest.split(')').next());
-    let run = Command::new(env!("CARGO_BIN_EXE_crashpoint"))
+    let run = crate::program::command()
         .args(["run", link.expect("a link")])
         .output()
         .expect("the program can be started");

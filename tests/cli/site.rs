@@ -280,7 +280,7 @@ fn a_moved_page_leads_to_a_page_that_has_not_moved() {
 
 #[test]
 fn released_addresses_remain() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/cli/site/released.txt");
+    let path = &format!("{}/src/cli/site/released.txt", crate::ROOT);
     let mut released = std::fs::read_to_string(path).expect("the list of released addresses");
     for line in released.lines() {
         let (address, id) = line.split_once(' ').expect(line);

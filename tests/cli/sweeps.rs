@@ -191,7 +191,7 @@ fn a_terminal_gets_each_service_once() {
     let file = File::new("terminal.crash", orders(3).replace("Shop on", "Shop x2 on").as_bytes());
     let line = format!(
         "'{}' sweep '{}' 2>/dev/null",
-        env!("CARGO_BIN_EXE_crashpoint"),
+        crate::program::path().display(),
         file.path()
     );
     let mut script = std::process::Command::new("script");

@@ -10,7 +10,7 @@ use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
 fn every_text_about_a_product_gives_its_stated_result() {
     let (mut count, mut unmet) = (0, Vec::new());
     for folder in ["brokers", "databases"] {
-        let folder = format!("{}/tests/fixtures/{folder}", env!("CARGO_MANIFEST_DIR"));
+        let folder = format!("{}/tests/fixtures/{folder}", crate::ROOT);
         for file in std::fs::read_dir(folder).expect("a folder") {
             let text = std::fs::read_to_string(file.expect("a file").path()).expect("a text");
             if text.contains("-- Source: ") {

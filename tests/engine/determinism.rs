@@ -8,6 +8,10 @@ mod support;
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
 use std::fmt::Write;
 
+/// The root of the checkout, for the golden file.
+#[cfg(not(target_arch = "wasm32"))]
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 

@@ -1,7 +1,7 @@
 //! No command ends with a panic, whatever a scenario has: its explanations, its offers and its exports.
 
 use std::io::Write;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 /// `repair` and a comment search for offers; each takes seconds.
 const SEARCHES: [&str; 2] = ["repair", "share --as markdown"];
@@ -20,7 +20,7 @@ pub fn commands_end_well(text: &str, seed: u64) {
     let search = SEARCHES.get(turn % 8 / 4 + turn % 4 * 2).copied();
     let exports = [turn, turn / 6 + 3].map(|index| EXPORTS[index % EXPORTS.len()]);
     for arguments in exports.into_iter().chain(search) {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+        let mut command = crate::program::command();
         command.args(arguments.split(' ')).arg("-");
         let piped = command
             .stdin(Stdio::piped())

@@ -8,7 +8,7 @@ use crashpoint::import::{Import, RowId, RowState, annotate, confirm_all, set, ta
 use crashpoint::model::draft::{Draft, Unmodelled};
 
 fn file(name: &str) -> String {
-    let path = format!("{}/tests/fixtures/own-flow/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/fixtures/own-flow/{name}", crate::ROOT);
     std::fs::read_to_string(path).expect("a fixture")
 }
 

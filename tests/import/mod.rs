@@ -23,16 +23,12 @@ fn meaning_at(import: &Import, line: u32) -> &str {
 }
 
 fn fault(name: &str) -> String {
-    fs::read_to_string(format!(
-        "{}/tests/fixtures/diagrams/{name}.mmd",
-        env!("CARGO_MANIFEST_DIR")
-    ))
-    .expect("a diagram")
+    fs::read_to_string(format!("{}/tests/fixtures/diagrams/{name}.mmd", crate::ROOT)).expect("a diagram")
 }
 
 /// Names and texts of the files in `tests/import/diagrams`.
 fn examples() -> Vec<(String, String)> {
-    let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/import/diagrams")).expect("the folder");
+    let files = fs::read_dir(Path::new(crate::ROOT).join("tests/import/diagrams")).expect("the folder");
     let read = |file: fs::DirEntry| {
         (
             file.file_name().to_string_lossy().into_owned(),

@@ -4,7 +4,6 @@ use crashpoint::analysis::load;
 use crashpoint::base::limits;
 use crashpoint::base::texts::Language;
 use crashpoint::import::{Import, ImportAnswers, import_text};
-use std::process::Command;
 
 fn imported(script: &str, keeps_values: bool) -> Import {
     let import = import_text(script, 0, &ImportAnswers::new(), keeps_values).expect("a script");
@@ -232,7 +231,7 @@ fn a_huge_statement_is_cut_and_named() {
 fn a_script_without_a_readable_table_ends_with_status_2() {
     let path = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("no-table.sql");
     std::fs::write(&path, "do $$ begin create table a (id int); end $$; -- a -> b").expect("a file");
-    let output = Command::new(env!("CARGO_BIN_EXE_crashpoint"))
+    let output = crate::program::command()
         .arg("import")
         .arg(path)
         .output()

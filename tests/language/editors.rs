@@ -51,7 +51,7 @@ fn the_grammar_has_the_keywords_of_the_language() {
             .into_iter()
             .all(|word| keywords.iter().any(|keyword| keyword == word))
     );
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(FILE);
+    let path = Path::new(crate::ROOT).join(FILE);
     let generated = format!("{:#}\n", grammar());
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         std::fs::write(&path, &generated).expect("the grammar is written");

@@ -1,13 +1,12 @@
 //! Cargo accepts each line of the project that installs from git. The build itself is the job of `make test-install`.
 
+use crate::ROOT;
 use crate::cli::open::opened::Folder;
 use std::collections::BTreeSet;
 use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
-
-const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 /// Printed by [`COMPILER`] when cargo has chosen the package, its features and its dependencies.
 const ACCEPTED: &str = "cargo has begun to compile";

@@ -13,9 +13,7 @@ fn sheets_in(folder: &Path) -> Vec<PathBuf> {
 
 #[test]
 fn every_stylesheet_is_listed_once() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .canonicalize()
-        .expect("the repository");
+    let root = Path::new(crate::ROOT).canonicalize().expect("the repository");
     let (styles, app) = (root.join("styles"), root.join("src").join("app"));
     let index = styles.join("index.css");
     let text = std::fs::read_to_string(&index).expect("the list");

@@ -62,9 +62,7 @@ pub fn kinds(text: &str) -> Vec<&'static str> {
 /// Compares with `tests/golden/NAME`, or writes the file if `UPDATE_GOLDEN` is set.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn golden(name: &str, text: &str) {
-    let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("tests/golden")
-        .join(name);
+    let path = std::path::Path::new(crate::ROOT).join("tests/golden").join(name);
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         std::fs::create_dir_all(path.parent().expect("a folder")).expect("the folder can be made");
         std::fs::write(&path, text).expect("the golden file can be written");

@@ -6,10 +6,10 @@ use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{Trace, run};
 use std::io::Write;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 pub fn fixture(name: &str) -> String {
-    let path = format!("{}/tests/fixtures/green/{name}.crash", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/fixtures/green/{name}.crash", crate::ROOT);
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
@@ -55,7 +55,7 @@ pub fn command(arguments: &[&str], text: &str) -> (i32, String) {
 
 /// The exit status, standard output and standard error.
 pub fn streams(arguments: &[&str], text: &str) -> (i32, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+    let mut command = crate::program::command();
     let piped = command
         .args(arguments)
         .arg("-")

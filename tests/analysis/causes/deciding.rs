@@ -10,7 +10,7 @@ const FIRST_WORDS_MAX: usize = 30;
 
 /// The texts with their names.
 pub fn texts() -> Vec<(String, String)> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/causes");
+    let folder = Path::new(crate::ROOT).join("tests/fixtures/causes");
     let files = std::fs::read_dir(folder).expect("the folder exists");
     let read = |file: std::io::Result<std::fs::DirEntry>| {
         let path = file.expect("a file").path();
@@ -185,7 +185,7 @@ fn no_promise_breaks_in_the_text_without_a_blamed_statement() {
         ),
         ("public-reports/batch-in-cleared-cache", "at 15s delete from transients"),
     ] {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/fixtures/{name}.crash"));
+        let path = Path::new(crate::ROOT).join(format!("tests/fixtures/{name}.crash"));
         let text = std::fs::read_to_string(path).expect("a text");
         assert!(
             explanation(&text, Language::En).contains("Without that statement"),

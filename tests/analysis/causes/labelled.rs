@@ -42,7 +42,7 @@ fn text(id: &str) -> String {
     let preset = scenarios::all().iter().find(|preset| preset.id == id);
     preset.map_or_else(
         || {
-            let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/reports");
+            let folder = Path::new(crate::ROOT).join("tests/fixtures/reports");
             std::fs::read_to_string(folder.join(format!("{id}.crash"))).unwrap_or_else(|error| panic!("{id}: {error}"))
         },
         |preset| preset.text.to_owned(),

@@ -414,9 +414,7 @@ fn the_printed_link_opens_the_run_of_the_doubt() {
     let report = json(&["sweep", "--json"], &doubtful("marks-all-rows"));
     let link = report["doubts"][0]["link"].as_str().expect("a link");
     assert!(command(&["sweep"], &doubtful("marks-all-rows")).1.contains(link));
-    let output = std::process::Command::new(env!("CARGO_BIN_EXE_crashpoint"))
-        .args(["run", link])
-        .output();
+    let output = crate::program::command().args(["run", link]).output();
     assert!(output.expect("it runs").stdout.starts_with(b"marks-all-rows: Lost."));
 }
 

@@ -11,7 +11,7 @@ const STEPS_MAX: usize = 12;
 
 #[test]
 fn every_file_is_a_built_in_lesson_of_at_most_twelve_steps() {
-    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src/catalog/lessons")).expect("the folder");
+    let folder = std::fs::read_dir(format!("{}/src/catalog/lessons", crate::ROOT)).expect("the folder");
     let paths = folder.map(|entry| entry.expect("an entry").path());
     let files: Vec<_> = paths
         .filter(|path| path.extension().is_some_and(|ending| ending == "lesson"))

@@ -5,7 +5,6 @@ mod example;
 use crashpoint::catalog::scenarios;
 use crashpoint::{FindingKind, SearchOptions, Simulation, Verdict, load};
 use serde_json::{Value, json};
-use std::process::Command;
 
 const OUTBOX: &str = include_str!("outbox.crash");
 
@@ -18,7 +17,7 @@ fn outbox_with(lines: &str) -> Simulation {
 }
 
 fn printed(arguments: &[&str]) -> Value {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+    let mut command = crate::program::command();
     let output = command.args(arguments).arg("--json").output().expect("the program");
     serde_json::from_slice(&output.stdout).expect("one JSON object")
 }

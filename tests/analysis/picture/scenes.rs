@@ -216,8 +216,7 @@ fn beside_the_panel_an_outbox_and_an_inbox_take_less_than_half_of_the_window() {
 #[ignore = "slow: make test-all"]
 fn every_imported_diagram_gets_a_picture_and_one_that_holds_opens_with_its_work_done() {
     let mut holding = 0;
-    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/import/diagrams")).expect("the diagrams")
-    {
+    for file in std::fs::read_dir(format!("{}/tests/import/diagrams", crate::ROOT)).expect("the diagrams") {
         let path = file.expect("a file").path();
         let text = std::fs::read_to_string(&path).expect("a text");
         let Some(import) = crashpoint::import::import_text(&text, 0, &Default::default(), false) else {

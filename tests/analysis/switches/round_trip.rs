@@ -51,7 +51,7 @@ fn every_switch_of_the_presets_leads_back() {
 
 #[test]
 fn every_switch_of_imported_diagrams_leads_back() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/import/diagrams");
+    let folder = Path::new(crate::ROOT).join("tests/import/diagrams");
     let entries = std::fs::read_dir(folder).expect("the folder");
     let mut files: Vec<_> = entries.map(|entry| entry.expect("a file").path()).collect();
     files.sort();

@@ -158,7 +158,7 @@ fn every_stated_fault_strikes() {
 /// some columns), ids of the messages in a queue.
 #[test]
 fn every_run_ends_with_the_rows_of_its_end_lines() {
-    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/catalog/scenarios");
+    let folder = std::path::Path::new(crate::ROOT).join("src/catalog/scenarios");
     let mut proven = 0;
     for preset in scenarios::all() {
         let path = folder.join(preset.folder).join(format!("{}.crash", preset.id));

@@ -3,11 +3,11 @@
 use super::{BROKEN, Folder, REPAIRED};
 use std::fs;
 use std::os::unix::fs::symlink;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Output};
 
 fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
+    Path::new(crate::ROOT)
 }
 
 /// The scripts of `action.yml`, in their order.
@@ -30,7 +30,7 @@ fn run_with(script: &str, folder: &Folder, paths: &str, baseline: &str) -> Outpu
     let temporary = folder.0.join(".runner");
     fs::create_dir_all(&temporary).expect("a folder can be made");
     // The target folder of this test, so that a second run of the tests does not build the program again.
-    let program = PathBuf::from(env!("CARGO_BIN_EXE_crashpoint"));
+    let program = crate::program::path();
     let target = program.ancestors().nth(2).expect("the target folder");
     let _ = symlink(target, temporary.join("crashpoint"));
     Command::new("bash")
@@ -90,7 +90,7 @@ fn the_action_takes_paths_with_spaces_and_removes_its_matcher() {
         .write("al's/d.crash", BROKEN);
     let program = folder.0.join(".runner/crashpoint/action");
     fs::create_dir_all(&program).expect("a folder can be made");
-    symlink(env!("CARGO_BIN_EXE_crashpoint"), program.join("crashpoint")).expect("a link can be made");
+    symlink(crate::program::path(), program.join("crashpoint")).expect("a link can be made");
     for paths in [
         "my designs\nother\n",
         "'my designs' other/*.crash",
@@ -127,7 +127,7 @@ fn the_action_fails_on_a_doubt_only_if_it_is_strict() {
     );
     let program = folder.0.join(".runner/crashpoint/action");
     fs::create_dir_all(&program).expect("a folder can be made");
-    symlink(env!("CARGO_BIN_EXE_crashpoint"), program.join("crashpoint")).expect("a link can be made");
+    symlink(crate::program::path(), program.join("crashpoint")).expect("a link can be made");
     for (strict, status) in [("", 0), ("false", 0), ("true", 1), ("yes", 2)] {
         let found = run(&format!("STRICT={strict}\n{}", scripts()[1]), &folder, "");
         assert_eq!(found.status.code(), Some(status), "strict: {strict}");

@@ -126,7 +126,7 @@ fn a_document_is_annotated_in_place_and_only_then_judged() {
 #[test]
 fn the_inputs_of_own_flows_give_their_results() {
     let folder = Folder::new("own-flow");
-    for file in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/own-flow"))
+    for file in fs::read_dir(format!("{}/tests/fixtures/own-flow", crate::ROOT))
         .expect("the folder")
         .flatten()
     {

@@ -2,7 +2,6 @@
 
 use super::{Folder, assert_passes};
 use serde_json::Value;
-use std::process::Command;
 
 const HOLDS: &str = include_str!("../../fixtures/diagrams/d11-textbook-outbox.mmd");
 const BREAKS: &str = include_str!("../../fixtures/diagrams/d10-negated-key.mmd");
@@ -10,7 +9,7 @@ const BREAKS: &str = include_str!("../../fixtures/diagrams/d10-negated-key.mmd")
 impl Folder {
     /// Exit status and standard output of another command.
     pub(super) fn output_of(&self, arguments: &str) -> (i32, String) {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+        let mut command = crate::program::command();
         let output = command
             .args(arguments.split(' '))
             .current_dir(&self.0)

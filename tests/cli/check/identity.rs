@@ -84,7 +84,7 @@ fn a_baseline_matches_however_the_path_is_written() {
 
 #[test]
 fn a_finding_of_the_exact_form_stands_at_its_arrow() {
-    let designs = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/7147834/designs");
+    let designs = Path::new(crate::ROOT).join("tests/released/7147834/designs");
     let (_, out, _) = check_in(&designs, "invoice.mmd");
     assert!(out.starts_with("invoice.mmd:12:1: error: lost"), "{out}");
     assert!(out.contains("invoice.mmd:14:1: note: broken promise"), "{out}");

@@ -10,7 +10,6 @@ mod identity;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 const BROKEN: &str = include_str!("broken.crash");
 const REPAIRED: &str = include_str!("repaired.crash");
@@ -52,7 +51,7 @@ fn assert_passes((status, out, error): (i32, String, String)) {
 }
 
 fn check_in(folder: &Path, arguments: &str) -> (i32, String, String) {
-    let output = Command::new(env!("CARGO_BIN_EXE_crashpoint"))
+    let output = crate::program::command()
         .arg("check")
         .args(arguments.split_whitespace())
         .current_dir(folder)
@@ -195,7 +194,7 @@ fn json_and_sarif_name_the_same_places() {
     let folder = Folder::new("formats");
     folder.write("my designs/order.crash", BROKEN);
     let check = |format: &str| {
-        let output = Command::new(env!("CARGO_BIN_EXE_crashpoint"))
+        let output = crate::program::command()
             .args(["check", "my designs", "--format", format])
             .current_dir(&folder.0)
             .output()
@@ -298,7 +297,7 @@ fn junit_has_a_test_for_each_crash_point() {
 /// Model-written flows that follow `docs/for-agents.md`, each before and after its repair.
 #[test]
 fn the_page_for_coding_assistants_leads_to_a_repaired_design() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(crate::ROOT);
     let flows = root.join("tests/cli/check/flows");
     let mut tried = 0;
     for (flow, finding) in [

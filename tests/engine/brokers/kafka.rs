@@ -12,7 +12,7 @@ use std::rc::Rc;
 const HEALTHY: [&str; 0] = [];
 
 fn fixture(name: &str) -> String {
-    let path = format!("{}/tests/fixtures/brokers/{name}.crash", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/fixtures/brokers/{name}.crash", crate::ROOT);
     std::fs::read_to_string(path).expect("a fixture")
 }
 

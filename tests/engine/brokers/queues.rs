@@ -7,7 +7,7 @@ use crashpoint::engine::simulation::Trace;
 use crashpoint::model::program::Relation;
 
 pub(super) fn fixture(name: &str) -> String {
-    let path = format!("{}/tests/fixtures/brokers/{name}.crash", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/fixtures/brokers/{name}.crash", crate::ROOT);
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 

@@ -5,7 +5,7 @@ use crashpoint::analysis::describe;
 use crashpoint::base::texts::Language;
 
 fn fixture(name: &str) -> String {
-    let path = format!("{}/tests/fixtures/brokers/{name}.crash", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/fixtures/brokers/{name}.crash", crate::ROOT);
     std::fs::read_to_string(path).expect("a fixture")
 }
 

@@ -5,7 +5,6 @@ use crashpoint::language::{self, Class};
 use crashpoint::model::program::product::Clause;
 use crashpoint::model::program::settings;
 use serde_json::Value;
-use std::process::Command;
 
 fn text(broker: &str, queue: &str, client: &str) -> String {
     format!(
@@ -104,11 +103,8 @@ fn only_open_defaults_that_matter_are_named() {
 #[test]
 fn every_command_names_the_assumed_defaults() {
     let printed = |arguments: &[&str]| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
-        let file = concat!(
-            env!("CARGO_MANIFEST_DIR"),
-            "/tests/fixtures/brokers/rule-work-1min.crash"
-        );
+        let mut command = crate::program::command();
+        let file = "tests/fixtures/brokers/rule-work-1min.crash";
         let output = command.args(arguments).arg(file).output().expect("the program starts");
         [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).expect("text"))
     };

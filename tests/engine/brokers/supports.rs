@@ -82,7 +82,7 @@ fn a_default_is_the_same_as_its_words_in_a_text() {
 
 /// The fixture with this product for its first broker that has one.
 fn fixture(name: &str, product: Option<&Product>) -> Option<String> {
-    let path = format!("{}/tests/fixtures/brokers/{name}.crash", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/fixtures/brokers/{name}.crash", crate::ROOT);
     let text = std::fs::read_to_string(path).ok()?;
     let program = read(&text).program;
     let broker = program.brokers.iter().find(|broker| broker.product.is_some())?;

@@ -6,7 +6,7 @@ use crashpoint::base::texts::Language;
 use crashpoint::language::parse;
 
 fn fixture(name: &str) -> String {
-    let path = format!("{}/tests/fixtures/own-text/{name}.crash", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/fixtures/own-text/{name}.crash", crate::ROOT);
     std::fs::read_to_string(path).expect("a fixture")
 }
 

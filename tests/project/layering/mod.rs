@@ -84,7 +84,7 @@ fn violations(sources: &Sources) -> Vec<String> {
 /// The table of a select may be `NO_TABLE`, which is no index.
 #[test]
 fn the_table_of_a_select_is_read_through_its_accessor() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/src");
+    let folder = &format!("{}/src", crate::ROOT);
     let mut open = Vec::from_iter(
         LEVELS[3..]
             .concat()

@@ -21,7 +21,7 @@ pub struct Source {
 /// Returns the files of `src` without their tests, which may use any room.
 pub fn of_crate() -> Sources {
     let mut found = Sources::new();
-    add_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), "", &mut found);
+    add_folder(&Path::new(crate::ROOT).join("src"), "", &mut found);
     let root = found.remove("lib").expect("src/lib.rs");
     found.insert(String::new(), root);
     found

@@ -4,7 +4,6 @@ use super::{CodeBlock, Document, assert_no_problems, code_spans};
 use crate::cli::open::opened::Folder;
 use std::collections::{BTreeMap, BTreeSet};
 use std::env;
-use std::path::Path;
 use std::process::Command;
 
 /// A shell in a folder of its own, with the program on its `PATH`.
@@ -24,7 +23,7 @@ impl Shell {
 
     /// Returns standard output and standard error, as a terminal shows them.
     fn run(&mut self, line: &str) -> String {
-        let program = Path::new(env!("CARGO_BIN_EXE_crashpoint")).with_file_name("");
+        let program = crate::program::path().with_file_name("");
         let path = format!("{}:{}", program.display(), env::var("PATH").expect("a PATH"));
         let mut shell = Command::new("sh");
         shell

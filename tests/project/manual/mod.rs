@@ -6,10 +6,9 @@ mod commands;
 mod links;
 mod tables;
 
+use crate::ROOT;
 use std::fs;
 use std::path::Path;
-
-const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 struct Document {
     /// Relative to the root of the repository.
