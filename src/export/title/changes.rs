@@ -7,7 +7,7 @@ use crate::analysis::edits::switches::{self, Setting, SwitchKind};
 use crate::analysis::edits::{DiffLine, LineChange, difference};
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
-use crate::language::outline::{TextBlock, blocks};
+use crate::language::outline::{Block, Outline};
 use crate::model::program::Scenario;
 
 /// Changes that a title lists.
@@ -28,8 +28,9 @@ impl DesignChanges {
     /// The designs must differ in their code.
     pub fn between(before: Design<'_>, now: Design<'_>, language: Language) -> DesignChanges {
         let mut changes = DesignChanges::default();
+        let [old_outline, new_outline] = [before.0, now.0].map(Outline::new);
         // The switches of a renamed service would pass for new ones.
-        if let Some((old, new)) = renamed_service(&blocks(before.0), &blocks(now.0)) {
+        if let Some((old, new)) = renamed_service(&old_outline, &new_outline) {
             changes.replaced.push(texts::title_renamed(language, &new, &old));
             return changes;
         }
@@ -45,7 +46,9 @@ impl DesignChanges {
         changes.added.dedup();
         changes.replaced.dedup();
         if changes.added.is_empty() && changes.replaced.is_empty() {
-            changes.replaced.push(edited_parts(before.0, now.0, language));
+            changes
+                .replaced
+                .push(edited_parts(&old_outline, &new_outline, language));
         }
         changes
     }
@@ -105,16 +108,16 @@ impl DesignChanges {
 }
 
 /// "Changed: the steps of Shop, the promise", or "Reordered: the steps of Shop".
-fn edited_parts(before: &str, now: &str, language: Language) -> String {
-    let (old, new) = (blocks(before), blocks(now));
-    let lines = difference(&one_line_each(&old, 0), &one_line_each(&new, 0));
+fn edited_parts(before: &Outline<'_>, now: &Outline<'_>, language: Language) -> String {
+    let [old_code, new_code] = [before, now].map(|outline| one_line_each(outline, &outline.blocks, 0));
+    let lines = difference(&old_code, &new_code);
     let mut parts: Vec<String> = Vec::new();
     for head in lines.iter().filter(|line| !line.text.starts_with(' ')) {
         let mut words = head.text.split_whitespace();
         let (kind, name) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
         let kind = kind.to_lowercase();
         let mut named = match kind.as_str() {
-            "broker" => changed_queues(&old, &new, name, language),
+            "broker" => changed_queues(before, now, name, language),
             _ => Vec::new(),
         };
         if named.is_empty() {
@@ -136,11 +139,11 @@ fn edited_parts(before: &str, now: &str, language: Language) -> String {
 }
 
 /// The continuation of a statement can begin in column 1, and would pass for a declaration.
-fn one_line_each(blocks: &[TextBlock], depth: usize) -> String {
+fn one_line_each(outline: &Outline<'_>, blocks: &[Block<'_>], depth: usize) -> String {
     let mut text = String::new();
     for block in blocks {
-        text += &format!("{}{}\n", "  ".repeat(depth), block.text);
-        text += &one_line_each(&block.children, depth + 1);
+        text += &format!("{}{}\n", "  ".repeat(depth), outline.code(&block.words));
+        text += &one_line_each(outline, &block.children, depth + 1);
     }
     text
 }

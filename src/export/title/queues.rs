@@ -1,10 +1,10 @@
 //! Names the changed queues of a broker, each with the words that its line has gained.
 
 use crate::base::texts::{self, Language};
-use crate::language::outline::TextBlock;
+use crate::language::outline::Outline;
 
 /// "queue orders (attempts 3)", for each queue or topic of this broker whose line is new or differs.
-pub fn changed_queues(before: &[TextBlock], now: &[TextBlock], broker: &str, language: Language) -> Vec<String> {
+pub fn changed_queues(before: &Outline<'_>, now: &Outline<'_>, broker: &str, language: Language) -> Vec<String> {
     let old_lines = lines_of(before, broker);
     let mut changed = Vec::new();
     for line in lines_of(now, broker).iter().filter(|line| !old_lines.contains(line)) {
@@ -22,19 +22,16 @@ pub fn changed_queues(before: &[TextBlock], now: &[TextBlock], broker: &str, lan
 }
 
 /// The words of each line below the declaration of a broker.
-fn lines_of<'t>(blocks: &'t [TextBlock], broker: &str) -> Vec<Vec<&'t str>> {
-    let declared = blocks.iter().find(|block| declares(block, broker));
-    let lines = declared.into_iter().flat_map(|block| &block.children);
-    lines.map(|line| line.text.split_whitespace().collect()).collect()
-}
-
-fn declares(block: &TextBlock, broker: &str) -> bool {
-    let mut words = block.text.split_whitespace();
-    words.next().is_some_and(|word| word.eq_ignore_ascii_case("broker")) && words.next() == Some(broker)
+fn lines_of(outline: &Outline<'_>, broker: &str) -> Vec<Vec<String>> {
+    let declared = outline.declared("broker").filter(|block| block.name() == broker);
+    let lines = declared.flat_map(|block| &block.children);
+    // Split at blanks, so that a name or number with a sign in it stays one word.
+    let words = |code: String| code.split_whitespace().map(str::to_owned).collect();
+    lines.map(|line| words(outline.code(&line.words))).collect()
 }
 
 /// "attempts 3", or "attempts 3 removed". If words were replaced, all settings: a value alone would say nothing.
-fn changed_settings(old: &[&str], new: &[&str], language: Language) -> String {
+fn changed_settings(old: &[String], new: &[String], language: Language) -> String {
     if let Some(added) = inserted(old, new) {
         return added.join(" ");
     }
@@ -45,7 +42,7 @@ fn changed_settings(old: &[&str], new: &[&str], language: Language) -> String {
 }
 
 /// The words that make `longer` of `shorter`, if they stand at one place.
-fn inserted<'w>(shorter: &[&str], longer: &'w [&'w str]) -> Option<&'w [&'w str]> {
+fn inserted<'w>(shorter: &[String], longer: &'w [String]) -> Option<&'w [String]> {
     let count = longer.len().checked_sub(shorter.len())?;
     let start = shorter
         .iter()

@@ -1,32 +1,32 @@
 //! Recognises a design in which only the name of a service has changed.
 
-use crate::language::fault_lines::is_fault_line;
-use crate::language::outline::TextBlock;
+use crate::language::outline::{Block, Outline};
 
 /// The former and the new name, if nothing else differs but fault lines.
-pub fn renamed_service<'t>(before: &'t [TextBlock], now: &'t [TextBlock]) -> Option<(&'t str, &'t str)> {
-    let mut names = services(before).zip(services(now));
-    let (old, new) = names.find(|(old, new)| old != new)?;
-    are_same(before, now, (old, new)).then_some((old, new))
+pub fn renamed_service<'t>(before: &Outline<'t>, now: &Outline<'t>) -> Option<(&'t str, &'t str)> {
+    let [old_names, new_names] = [before, now].map(|outline| outline.declared("service").map(Block::name));
+    let (old, new) = old_names.zip(new_names).find(|(old, new)| old != new)?;
+
+    let [before, now] = [before, now].map(without_faults);
+    are_same(&before, &now, (old, new)).then_some((old, new))
 }
 
-fn services(blocks: &[TextBlock]) -> impl Iterator<Item = &str> {
-    blocks.iter().filter_map(|block| {
-        let mut words = block.text.split_whitespace();
-        words.next().filter(|word| word.eq_ignore_ascii_case("service"))?;
-        words.next()
-    })
-}
-
-fn are_same(before: &[TextBlock], now: &[TextBlock], (old, new): (&str, &str)) -> bool {
-    let (before, now) = (without_faults(before), without_faults(now));
+fn are_same(before: &[Block<'_>], now: &[Block<'_>], names: (&str, &str)) -> bool {
+    let mut pairs = before.iter().zip(now);
     before.len() == now.len()
-        && before.iter().zip(now).all(|(before, now)| {
-            let is_same_line = before.text == now.text || before.text.replace(old, new) == now.text;
-            is_same_line && are_same(&before.children, &now.children, (old, new))
-        })
+        && pairs
+            .all(|(before, now)| has_same_words(before, now, names) && are_same(&before.children, &now.children, names))
 }
 
-fn without_faults(blocks: &[TextBlock]) -> Vec<&TextBlock> {
-    blocks.iter().filter(|block| !is_fault_line(&block.text)).collect()
+/// The name may also be replaced within a word, such as the sentence of a promise.
+fn has_same_words(before: &Block<'_>, now: &Block<'_>, (old, new): (&str, &str)) -> bool {
+    let mut pairs = before.words.iter().zip(&now.words);
+    before.words.len() == now.words.len()
+        && pairs.all(|(before, now)| before.text == now.text || before.text.replace(old, new) == now.text)
+}
+
+fn without_faults<'t>(outline: &Outline<'t>) -> Vec<Block<'t>> {
+    let fault_lines: Vec<u32> = outline.faults().map(|block| block.line).collect();
+    let others = outline.blocks.iter().filter(|block| !fault_lines.contains(&block.line));
+    others.cloned().collect()
 }
