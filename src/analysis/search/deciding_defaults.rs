@@ -1,6 +1,6 @@
 //! Finds the assumed defaults of brokers that can change the result: the design is swept again with other values.
 
-use super::{CheckLimits, CheckOptions, DesignCheck, RunFaults};
+use super::{CheckLimits, CheckOptions, CheckState, DesignCheck, RunFaults};
 use crate::analysis::verdict::Verdict;
 use crate::base::sorting::Inserting;
 use crate::base::value::Millis;
@@ -25,10 +25,13 @@ type Failures = BTreeSet<(Verdict, Option<usize>)>;
 pub(crate) struct DecidingDefaults {
     scenario: Rc<Scenario>,
     options: CheckOptions,
+    limits: CheckLimits,
     /// The last one is tried next.
     untried: Vec<(&'static ProductDefault, OtherValue)>,
     check: Option<DesignCheck>,
     usual: Option<Failures>,
+    /// The limits have ended a sweep of these, so equal failures do not rule them out.
+    undecided: Vec<&'static ProductDefault>,
     pub found: Vec<&'static ProductDefault>,
 }
 
@@ -56,9 +59,11 @@ impl DecidingDefaults {
                 sampling: Some(super::Sampling::Rounds),
                 ..CheckOptions::with_own_run(faults)
             },
+            limits: CheckLimits::QUICK,
             untried,
             check: None,
             usual: None,
+            undecided: Vec::new(),
             found: Vec::new(),
         }
     }
@@ -73,22 +78,41 @@ impl DecidingDefaults {
                 Some(_) => Rc::new(with_other_value(&self.scenario, default, value)),
                 None => Rc::clone(&self.scenario),
             };
-            self.check = Some(DesignCheck::with_options(
-                &scenario,
-                self.options.clone(),
-                CheckLimits::QUICK,
-            ));
+            self.check = Some(DesignCheck::with_options(&scenario, self.options.clone(), self.limits));
         } else if let Some(check) = self.check.take_if(|check| check.advance(work)) {
-            match &self.usual {
-                None => self.usual = Some(failures(&check)),
-                Some(usual) if *usual == failures(&check) => _ = self.untried.pop(),
-                Some(_) => {
-                    self.found.push(default);
-                    self.untried.retain(|(other, _)| *other != default);
-                }
-            }
+            self.compare(&check, default);
         }
         false
+    }
+
+    /// Returns the defaults that were found, and those that a limit has kept from being ruled out.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn all_possible(mut self) -> Vec<&'static ProductDefault> {
+        while !self.advance(u64::MAX) {}
+        self.found.append(&mut self.undecided);
+        self.found
+    }
+
+    /// Takes the result of a sweep: first that of the usual values, then one with another value of this default.
+    fn compare(&mut self, check: &DesignCheck, default: &'static ProductDefault) {
+        let is_cut = check.state() == CheckState::TooLarge;
+        let Some(usual) = &self.usual else {
+            if is_cut {
+                self.undecided = self.untried.iter().map(|(default, _)| *default).collect();
+            }
+            self.usual = Some(failures(check));
+            return;
+        };
+
+        if *usual != failures(check) {
+            self.found.push(default);
+            self.untried.retain(|(other, _)| *other != default);
+            return;
+        }
+        if is_cut {
+            self.undecided.push(default);
+        }
+        self.untried.pop();
     }
 }
 
@@ -168,5 +192,30 @@ fn change_client(client: &mut ClientSettings, clause: Clause) {
         Clause::SendBuffer => client.send_buffer = None,
         Clause::AutoCommit => client.auto_commit = None,
         _ => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The work takes a minute, so the lock decides. No message is delivered often enough to use up its attempts.
+    const SLOW_WORK: &str = include_str!("../../../tests/fixtures/brokers/rule-work-1min.crash");
+
+    fn possible_clauses(work_max: u64) -> Vec<Clause> {
+        let scenario = Rc::new(crate::language::parse(SLOW_WORK).expect("a valid text"));
+        let run = crate::engine::simulation::run(&scenario.program, &[], 10_000);
+        let mut deciding = DecidingDefaults::new(&scenario, &[], run.ended_at);
+        deciding.limits.work_max = work_max;
+        deciding.all_possible().iter().map(|default| default.clause).collect()
+    }
+
+    #[test]
+    fn only_a_whole_sweep_rules_out_a_default() {
+        let whole = possible_clauses(CheckLimits::QUICK.work_max);
+        assert!(whole.contains(&Clause::Lease) && !whole.contains(&Clause::Attempts));
+
+        let cut = possible_clauses(1);
+        assert!(cut.contains(&Clause::Lease) && cut.contains(&Clause::Attempts));
     }
 }

@@ -177,9 +177,8 @@ impl<'a> Examination<'a> {
         let mut assumed = settings::assumed(scenario, length);
         if self.unfinished.is_empty() && !assumed.is_empty() {
             let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
-            let mut deciding = DecidingDefaults::new(&Rc::new(scenario.clone()), &faults, length);
-            while !deciding.advance(u64::MAX) {}
-            assumed.retain(|setting| deciding.found.contains(&setting.default));
+            let deciding = DecidingDefaults::new(&Rc::new(scenario.clone()), &faults, length).all_possible();
+            assumed.retain(|setting| deciding.contains(&setting.default));
         }
         describe::setting_notes(scenario, length, &assumed, LANGUAGE)
     }
