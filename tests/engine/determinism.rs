@@ -2,10 +2,12 @@
 //! `cargo test --test determinism` and `cargo test --target wasm32-unknown-unknown --test determinism`.
 #![forbid(unsafe_code)]
 
-#[path = "../support/mod.rs"]
-mod support;
+#[cfg(not(target_arch = "wasm32"))]
+#[path = "../support/golden.rs"]
+mod golden;
 
-use crashpoint::engine::simulation::{EVENTS_MAX, run};
+use crashpoint::catalog::scenarios::{self, Preset};
+use crashpoint::engine::simulation::{EVENTS_MAX, Trace, run};
 use std::fmt::Write;
 
 /// The root of the checkout, for the golden file.
@@ -15,11 +17,16 @@ const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
+fn trace(preset: &Preset) -> Trace {
+    let scenario = crashpoint::language::parse(preset.text).expect(preset.id);
+    let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+    run(&scenario.program, &faults, EVENTS_MAX)
+}
+
 fn hashes() -> String {
     let mut text = String::new();
-    for (id, scenario) in support::all_presets() {
-        let trace = run(&scenario.program, &support::faults(&scenario), EVENTS_MAX);
-        writeln!(text, "{id} {}", trace.hash()).expect("a String takes everything");
+    for preset in scenarios::all() {
+        writeln!(text, "{} {}", preset.id, trace(preset).hash()).expect("a String takes everything");
     }
     text
 }
@@ -28,7 +35,7 @@ fn hashes() -> String {
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn every_preset_has_the_committed_hash() {
     #[cfg(not(target_arch = "wasm32"))]
-    support::golden("hashes.txt", &hashes());
+    golden::golden("hashes.txt", &hashes());
     #[cfg(target_arch = "wasm32")]
     assert_eq!(include_str!("../golden/hashes.txt"), hashes());
 }
@@ -36,10 +43,7 @@ fn every_preset_has_the_committed_hash() {
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn two_runs_give_the_same_trace() {
-    for (id, scenario) in support::all_presets() {
-        let faults = support::faults(&scenario);
-        let once = run(&scenario.program, &faults, EVENTS_MAX).canonical();
-        let twice = run(&scenario.program, &faults, EVENTS_MAX).canonical();
-        assert_eq!(once, twice, "{id}");
+    for preset in scenarios::all() {
+        assert_eq!(trace(preset).canonical(), trace(preset).canonical(), "{}", preset.id);
     }
 }

@@ -4,7 +4,7 @@ use crate::{RELEASES, folder, read, rows};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Output;
 
 /// Stands for an empty folder in a command line.
 const OUT: &str = "$OUT";
@@ -24,7 +24,7 @@ fn arguments(line: &str) -> impl Iterator<Item = &str> {
 
 /// Runs a command line in the folder of a release.
 fn crashpoint(release: &str, line: &str, out: &Path) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+    let mut command = crate::program::command();
     for word in arguments(line) {
         match word.split_once('/') {
             Some((COPY, name)) => command.arg(out.join(name)),

@@ -30,12 +30,17 @@ mod former_names;
 mod items;
 mod library;
 mod links;
+#[path = "../support/program.rs"]
+mod program;
 mod storage;
+
+/// The root of the checkout.
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 const RELEASES: [&str; 5] = ["7147834", "fc2d028", "77e6abb", "837fcbb", "60d20b0"];
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
+    Path::new(ROOT).join("tests/released")
 }
 
 fn read(name: &str) -> String {

@@ -1,8 +1,11 @@
 //! Shared by several test files: parsed presets, their faults, golden files.
 #![allow(dead_code, reason = "each test file uses its own part")]
 
+mod golden;
 pub mod random;
 pub mod sample;
+
+pub use golden::golden;
 
 use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
@@ -57,28 +60,6 @@ pub fn traced(text: &str) -> (Vec<&'static str>, Trace) {
 
 pub fn kinds(text: &str) -> Vec<&'static str> {
     traced(text).0
-}
-
-/// Compares with `tests/golden/NAME`, or writes the file if `UPDATE_GOLDEN` is set.
-#[cfg(not(target_arch = "wasm32"))]
-pub fn golden(name: &str, text: &str) {
-    let path = std::path::Path::new(crate::ROOT).join("tests/golden").join(name);
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        std::fs::create_dir_all(path.parent().expect("a folder")).expect("the folder can be made");
-        std::fs::write(&path, text).expect("the golden file can be written");
-        return;
-    }
-    let known = std::fs::read_to_string(&path).unwrap_or_default();
-    if known != text {
-        let at = known.lines().zip(text.lines()).position(|(a, b)| a != b);
-        let line = at.unwrap_or_else(|| known.lines().count().min(text.lines().count()));
-        panic!(
-            "{name} differs from line {}:\n  golden: {}\n  now:    {}\nUPDATE_GOLDEN=1 writes it anew",
-            line + 1,
-            known.lines().nth(line).unwrap_or("(end)"),
-            text.lines().nth(line).unwrap_or("(end)")
-        );
-    }
 }
 
 /// The names of all edits that an offer can have. Those behind the released list are private.
