@@ -14,7 +14,7 @@ const TARGET: &str = "wasm32-unknown-unknown";
 
 const NEEDS: &str =
     "The feature `page` needs the Rust target wasm32-unknown-unknown, bash, and the network for crates and tools.";
-const DURATION: &str = "It takes about 10 minutes on two cores, and 4 more if Trunk must be compiled.";
+const DURATION: &str = "It takes about 7 minutes on two cores, and 4 more if Trunk must be compiled.";
 
 /// Returns the table of the page's files as source code: name and content.
 pub fn table(out: &Path) -> Result<String, Vec<String>> {
