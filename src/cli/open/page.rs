@@ -11,7 +11,7 @@ static EMBEDDED: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"
 
 const NO_PAGE: &str = "this program was built without the page. To get one with it, do one of these:
   - rustup target add wasm32-unknown-unknown, then
-    cargo install --locked --features page --git URL   (in a checkout: --path .); about 15 minutes on two cores
+    cargo install --locked --features page --git URL   (in a checkout: --path .); about 16 minutes on two cores
     URL is the address from which you would clone Crashpoint
   - take a binary or the package from the releases at that address
   - in a checkout, run make page, then: crashpoint open --page dist";
