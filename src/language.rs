@@ -145,8 +145,9 @@ fn read(text: &str) -> (ast::File, Vec<Diagnostic>, parser::Unread) {
     let mut diagnostics = Vec::new();
     let (lines, skipped) = lines::tree_and_skipped(text, &mut diagnostics);
     let mut parser = parser::Parser::default();
-    parser.unread.add_tokens(&skipped);
-    let file = parser.file(&lines);
+    parser.unread.add_tokens(&skipped.routines);
+    let mut file = parser.file(&lines);
+    file.down_parts = skipped.down_parts;
     diagnostics.append(&mut parser.diagnostics);
     (file, diagnostics, parser.unread)
 }

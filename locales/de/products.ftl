@@ -42,4 +42,6 @@ assumed-setting = { $name ->
 product-compared = mit dem echten Server verglichen
 product-documented = laut Dokumentation
 unlogged-ignored = `unlogged` hat keine Wirkung: Die Tabelle { $table } behält hier ihre Zeilen, während PostgreSQL sie nach einem Absturz der Datenbank leert.
+down-part-skipped = Der Down-Teil einer Migration wird übersprungen ({ $lines }): { $statements }. Soll eine Anweisung laufen, verschiebe sie vor den Down-Kommentar.
+down-part-lines = Zeilen { $first } bis { $last }
 outside-check-ignored = `check` und die Grenzen der Typen wirken beim externen System { $party } nicht: Es nimmt jeden Wert an. Mit der Störung `refuse` scheitert ein Aufruf.

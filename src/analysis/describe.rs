@@ -2,6 +2,7 @@
 //!
 //! Must not depend on `verdict`: findings have sentences of their own.
 
+mod down_parts;
 mod event;
 pub(crate) mod event_table;
 mod fault;
@@ -9,6 +10,7 @@ mod places;
 mod products;
 mod steps;
 
+pub(crate) use down_parts::down_parts;
 pub use event::{error, event, event_in, event_with_handler, key_or_first_value, message_key, message_name};
 #[cfg(all(not(target_arch = "wasm32"), feature = "cli"))]
 pub(crate) use fault::fault_by_name;

@@ -63,6 +63,7 @@ pub struct File {
     /// The text can make a uuid in another spelling than the usual one.
     pub respells_uuids: bool,
     pub timers: crate::model::program::settings::Timers,
+    pub(crate) down_parts: Vec<crate::model::program::settings::SkippedDownPart>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -65,6 +65,7 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     settings.json_columns = symbols.declared.json_columns();
     settings.uuid_columns = symbols.declared.uuid_columns();
     settings.unlogged_tables = tables::unlogged(file);
+    settings.down_parts.clone_from(&file.down_parts);
     settings.chance_decisions = chance::decisions(&services);
     find_transaction_ids(&mut symbols.databases, &services);
     let variables = services.iter().enumerate();

@@ -4,12 +4,14 @@
 
 use super::diagnostics::{Diagnostic, Problem, Span};
 use super::lexer::{self, Token, TokenKind};
+use crate::model::program::settings::SkippedDownPart;
+pub(crate) use down_parts::MigrationPart;
 use flat::FlatLine;
 pub use flat::takes_block;
-pub(crate) use scripts::MigrationPart;
 use std::iter::Peekable;
 
 mod continuation;
+mod down_parts;
 mod flat;
 mod long_names;
 mod routines;
@@ -66,8 +68,18 @@ pub fn tree<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> Vec<SourceL
     tree_and_skipped(text, diagnostics).0
 }
 
-/// As [`tree`], with the tokens of the skipped routines that may declare something.
-pub fn tree_and_skipped<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> (Vec<SourceLine<'t>>, Vec<Token<'t>>) {
+/// The parts of pasted scripts that are not in the tree.
+pub(super) struct Skipped<'t> {
+    /// The tokens of the routines that may declare something.
+    pub routines: Vec<Token<'t>>,
+    pub down_parts: Vec<SkippedDownPart>,
+}
+
+/// As [`tree`], with what it leaves out.
+pub(super) fn tree_and_skipped<'t>(
+    text: &'t str,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> (Vec<SourceLine<'t>>, Skipped<'t>) {
     // Some editors start a file with a byte-order mark.
     let texts = Vec::from_iter(text.strip_prefix('\u{feff}').unwrap_or(text).split('\n'));
     let mut flat = Vec::new();
@@ -87,8 +99,9 @@ pub fn tree_and_skipped<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) ->
             broken: false,
         }));
     }
-    let (flat, skipped) = routines::without(text, scripts::without_down_parts(flat, &texts), diagnostics);
-    let mut flat = continuation::joined(scripts::without_commands(flat));
+    let (flat, down_parts) = down_parts::without(flat, &texts);
+    let (flat, routines) = routines::without(text, flat, diagnostics);
+    let mut flat = continuation::joined(scripts::without_psql_commands(flat));
     for line in &mut flat {
         let parts = line.tokens.chunk_by(|one, next| one.span.line == next.span.line);
         let errors = Vec::from_iter(parts.filter_map(|part| part.iter().find_map(Token::diagnostic)));
@@ -104,7 +117,7 @@ pub fn tree_and_skipped<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) ->
     {
         first.ragged = true;
     }
-    (roots, skipped)
+    (roots, Skipped { routines, down_parts })
 }
 
 /// Tokens of a line that can begin inside a `/* … */` of the lines above.

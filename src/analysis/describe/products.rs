@@ -1,10 +1,13 @@
 //! Sentences about broker products: clauses without effect, values beyond a limit, assumed defaults.
 
+use super::down_parts::down_parts;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Duration, Millis};
+use crate::model::expression::FurtherFunction;
 use crate::model::program::product::{self, Clause, Product, ProductDefault};
 use crate::model::program::settings::{self, AssumedSetting};
 use crate::model::program::{BrokerSchema, Note, Scenario};
+use crate::model::sql::Check;
 
 /// The one word that all sentences about a scenario have for a queue's `lease`. A variant of the message `lease-word`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -134,6 +137,8 @@ pub fn product_remarks(scenario: &Scenario, length: Millis, language: Language) 
     for sentence in scenario.notes.iter().map(|one| note(one, language) + ".") {
         remarks.extend(Some(sentence).filter(|sentence| !remarks.contains(sentence)));
     }
+    let skipped = down_parts(scenario, 0, language);
+    remarks.extend(skipped.into_iter().map(|(_, sentence)| sentence));
     remarks.extend(chosen_length(scenario, language));
     let checks = ignored_checks(scenario, language).into_iter();
     let assumed = assumed_settings(scenario, length, language);
@@ -159,7 +164,13 @@ pub(crate) fn chosen_length(scenario: &Scenario, language: Language) -> Option<S
 /// For each outside party whose columns have conditions: its number, and the sentence that they have no effect.
 pub fn ignored_checks(scenario: &Scenario, language: Language) -> Vec<(u16, String)> {
     let parties = (0..).zip(&scenario.program.outsides);
-    let checked = parties.filter(|(_, party)| !party.record.checks.is_empty());
+    let only_rounds = |check: &Check| {
+        matches!(
+            FurtherFunction::of(&check.condition),
+            Some((FurtherFunction::StoredAs, _))
+        )
+    };
+    let checked = parties.filter(|(_, party)| !party.record.checks.iter().all(only_rounds));
     checked
         .map(|(number, party)| (number, texts::outside_check_ignored(language, &party.record.name)))
         .collect()

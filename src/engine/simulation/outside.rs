@@ -4,7 +4,7 @@
 
 use crate::base::fact::{Change, Fact, Log, Stamp};
 use crate::base::value::{Row, Value};
-use crate::model::expression::{ErrorClass, Failure};
+use crate::model::expression::{ErrorClass, Failure, SqlType, cast, give_stored_form};
 use crate::model::program::Outside;
 use rpds::RedBlackTreeMap;
 
@@ -28,7 +28,8 @@ impl OutsideState {
     }
 
     /// Records the effect unless its idempotency key was used before. Both cases succeed.
-    pub fn call(&mut self, outside: &Outside, row: Row, stamp: Stamp) -> Result<Value, Failure> {
+    pub fn call(&mut self, outside: &Outside, row: &Row, stamp: Stamp) -> Result<Value, Failure> {
+        let row = stored(outside, row);
         if let Some(missing) = missing(outside, &row) {
             let detail = format!("{}: {missing} must not be null", outside.record.name);
             return Err(Failure::new(ErrorClass::Refused, detail));
@@ -50,6 +51,24 @@ impl OutsideState {
         });
         Ok(Value::Null)
     }
+}
+
+/// The row with each value in the form of its declared type, as a table would store it. No value is refused.
+fn stored(outside: &Outside, row: &Row) -> Row {
+    let mut values = row.values().to_vec();
+    for (column, value) in outside.record.columns.iter().zip(&mut values) {
+        let is_rounded = matches!(
+            (&*value, column.kind),
+            (Value::Numeric(_), SqlType::Int | SqlType::BigInt)
+        );
+        if is_rounded && let Ok(whole) = cast(value, SqlType::BigInt) {
+            *value = whole;
+        }
+    }
+    for check in &outside.record.checks {
+        give_stored_form(&check.condition, &mut values);
+    }
+    Row::new(outside.record.names.clone(), values)
 }
 
 fn missing<'a>(outside: &'a Outside, row: &Row) -> Option<&'a str> {

@@ -69,10 +69,10 @@ impl DeclaredTypes {
         }
     }
 
-    /// The checks with which a table rounds its numbers and spells its uuids.
+    /// The checks with which a table or an outside party rounds its numbers and spells its uuids.
     pub fn stored_forms(&self, relation: Relation) -> impl Iterator<Item = Check> {
-        let of_table = move |column: &&DeclaredColumn| column.relation == relation && column.is_of_table();
-        self.columns.iter().filter(of_table).filter_map(|declared| {
+        let is_own = move |column: &&DeclaredColumn| column.relation == relation;
+        self.columns.iter().filter(is_own).filter_map(|declared| {
             let column = u16::try_from(declared.position).ok()?;
             let form = self.form(&Expr::Column { depth: 0, column }, declared.detail)?;
             Some(Check {
@@ -91,15 +91,6 @@ impl DeclaredTypes {
             TypeDetail::Uuid if self.respells_uuids => Some(FurtherFunction::NormalUuid.call(vec![value.clone()])),
             _ => None,
         }
-    }
-
-    /// The value that an outside party gets for a column. It rounds nothing, but knows a uuid in each spelling.
-    pub fn received(&self, party: Relation, name: &str, value: Expr) -> Expr {
-        let is_uuid = |column: &DeclaredColumn| {
-            column.relation == party && *column.name == *name && column.detail == TypeDetail::Uuid
-        };
-        let uuid = self.form(&value, TypeDetail::Uuid);
-        uuid.filter(|_| self.columns.iter().any(is_uuid)).unwrap_or(value)
     }
 
     /// True if any table has an array of this name.

@@ -1,8 +1,10 @@
 //! Joins the lines of an unfinished statement, however they are indented. Pasted SQL has its clauses in any column.
 //!
-//! Two lines are joined only if the first cannot end a statement, or the second cannot begin one.
+//! Two lines are joined only if the first cannot end a statement, or the second cannot begin one. A `begin` or `commit` below `database`
+//! that is joined to nothing is a whole statement, and is left out.
 
 use super::flat::{FlatLine, is_among, takes_block};
+use super::scripts::is_transaction_control;
 use crate::language::fault::FAULT_LINE_WORDS;
 use crate::language::lexer::Token;
 
@@ -23,6 +25,9 @@ const BEFORE_PARENTHESIS: &str = "values,and,or,where,from,as,in,not,on,on confl
 
 /// Reserved words and signs that end no statement.
 const UNFINISHED: &str = "and or not where from set select into in is = <> != < > <= >= || :: + - / , (";
+
+/// Further words of `create` and `alter` that a name follows.
+const BEFORE_NAME: &str = "table index on exists add alter column constraint references";
 
 /// First words of statements and declarations. An unfinished line does not swallow them: its error must stay where it is.
 const BEGINNINGS: &str = "database broker outside service promise expect create alter table queue topic title about until memory client \
@@ -91,6 +96,11 @@ impl OpenStatement {
                 || self.lacks_rows && self.is_sql && next.begins("select with")
                 || lacks_verb && next.begins("select insert update delete")
                 || self.is_unfinished(last, next))
+    }
+
+    /// True if the statement goes on with a name, which may be `begin` or `commit`.
+    fn lacks_name(&self, last: &FlatLine<'_>) -> bool {
+        self.is_definition && (last.ends_with(UNFINISHED) || last.ends_with(BEFORE_NAME))
     }
 
     fn is_unfinished(&self, last: &[Token<'_>], next: &FlatLine<'_>) -> bool {
@@ -178,12 +188,16 @@ pub(super) fn joined<'t>(lines: Vec<FlatLine<'t>>) -> Vec<FlatLine<'t>> {
         if line.tokens.is_empty() {
             continue;
         }
-        if let Some(last) = joined
-            .last_mut()
-            .filter(|last| open > 0 || statement.goes_on(&last.tokens, &line))
-        {
+        let is_control = in_database.is_some() && is_transaction_control(&line);
+        let continues = |last: &&mut FlatLine<'_>| {
+            open > 0 || statement.goes_on(&last.tokens, &line) || is_control && statement.lacks_name(last)
+        };
+        if let Some(last) = joined.last_mut().filter(continues) {
             statement.read(&line.tokens);
             last.tokens.append(&mut line.tokens);
+            continue;
+        }
+        if is_control {
             continue;
         }
         line.tokens.splice(..0, indenting);

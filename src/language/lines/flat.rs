@@ -28,6 +28,11 @@ impl FlatLine<'_> {
         let is_name = self.tokens.get(1).is_some_and(|next| next.is_symbol("="));
         !is_name && self.tokens.first().is_some_and(|first| is_among(first, words))
     }
+
+    /// True if it ends with one of these words or signs.
+    pub fn ends_with(&self, words: &str) -> bool {
+        self.tokens.last().is_some_and(|last| is_among(last, words))
+    }
 }
 
 /// Words that begin a statement with a block. Deeper lines below any other statement continue it.

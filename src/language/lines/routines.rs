@@ -46,11 +46,12 @@ fn take_routine<'t>(
     let (indentation, mut open_quote, mut tokens) = (line.indentation, None, Vec::new());
     loop {
         open_quote = quote_after(line.text, open_quote);
-        let ends_with = |words| line.tokens.last().is_some_and(|last| is_among(last, words));
         let belongs_to_it = |next: &FlatLine<'_>| match open_quote {
             Some(_) => next.indentation > 0 || !next.begins("service promise"),
-            None if ends_with(";") => false,
-            None => next.indentation > indentation || !next.begins(NEXT) || ends_with("after before or of new old"),
+            None if line.ends_with(";") => false,
+            None => {
+                next.indentation > indentation || !next.begins(NEXT) || line.ends_with("after before or of new old")
+            }
         };
         let next = lines.next_if(belongs_to_it);
         tokens.extend(line.tokens);
@@ -176,7 +177,7 @@ fn error(line: &FlatLine<'_>, next: Option<&FlatLine<'_>>) -> Option<Diagnostic>
 }
 
 /// Returns the tag of the `$$` or `$body$` that is open behind a line. Quotes with other tags can stand inside it.
-fn quote_after<'t>(mut text: &'t str, mut open: Option<&'t str>) -> Option<&'t str> {
+pub(super) fn quote_after<'t>(mut text: &'t str, mut open: Option<&'t str>) -> Option<&'t str> {
     while let Some((_, rest)) = text.split_once('$') {
         text = rest;
         let Some((tag, after)) = rest.split_once('$') else {

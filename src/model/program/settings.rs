@@ -39,11 +39,21 @@ pub struct Settings {
     pub(crate) chance_decisions: BTreeSet<(u16, Pc)>,
     /// The names of the `unlogged` tables, each with the number of its database. They run as other tables do.
     pub(crate) unlogged_tables: Vec<(u16, String)>,
+    pub(crate) down_parts: Vec<SkippedDownPart>,
     pub(crate) json_columns: Vec<JsonColumn>,
     /// The tables with a column of the type `uuid`, and its position.
     pub(crate) uuid_columns: Vec<(Relation, usize)>,
     /// By the number of the database; see [`super::id_series`].
     pub(crate) id_series: Vec<u16>,
+}
+
+/// The Down part of a pasted migration. It is not run, and a note says so.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SkippedDownPart {
+    pub first_line: u32,
+    pub last_line: u32,
+    /// The first line of each statement, as it is written.
+    pub statements: Vec<String>,
 }
 
 /// A column of the type `json` or `jsonb`. Its schema says only that it is a text.

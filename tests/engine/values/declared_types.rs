@@ -71,3 +71,28 @@ promise one bank for each bus.hooks matching effect.id = cause.id
     );
     assert_eq!(verdict(&text), "healthy");
 }
+
+#[test]
+fn an_outside_party_rounds_as_a_table_does() {
+    let text = example("outside-cents");
+    for kind in ["numeric(10,2)", "decimal(10, 1)", "numeric(10)", "int"] {
+        assert_eq!(verdict(&text.replace("numeric(10,2)", kind)), "healthy", "{kind}");
+    }
+    let unrounded = replaced(&text, "amount numeric(10,2)", "amount numeric");
+    assert_eq!(verdict(&unrounded), "wrong value");
+    let (_, out) = command(&["run"], &text);
+    assert!(!out.contains("no effect"), "{out}");
+}
+
+#[test]
+fn the_key_of_an_outside_party_compares_rounded_numbers() {
+    let text = "scenario s
+outside bank (amount numeric(10,2) unique)
+service Shop
+  at 0s call bank (amount = '1.001')
+  at 1s call bank (amount = '1.004')
+promise at most 1 bank
+";
+    assert_eq!(verdict(text), "healthy");
+    assert_ne!(verdict(&replaced(text, "1.004", "1.005")), "healthy");
+}

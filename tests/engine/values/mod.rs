@@ -5,6 +5,7 @@ mod chance;
 mod declared_types;
 mod json;
 mod migrations;
+mod skipped_lines;
 mod uuids;
 
 use crate::support;

@@ -448,7 +448,7 @@ impl Kernel<'_> {
         match (self.party_of(task), payload) {
             (Some(Party::Outside(outside)), Some(Payload::Row(row))) => {
                 let (stamp, index) = (self.stamp(), usize::from(outside));
-                let answer = self.world.outsides[index].call(&self.program.outsides[index], row, stamp);
+                let answer = self.world.outsides[index].call(&self.program.outsides[index], &row, stamp);
                 self.effect(id, answer, None);
             }
             (_, Some(Payload::Buffered(number))) => self.buffered(id, number),

@@ -9,7 +9,7 @@ use crate::language::ast::{self, Expression, Ident, Qualified, StatementKindSynt
 use crate::language::diagnostics::{NameKind, Problem, Span};
 use crate::model::expression::Expr;
 use crate::model::program::product::Clause;
-use crate::model::program::{Instruction, Relation, Request};
+use crate::model::program::{Instruction, Request};
 
 impl ServiceCompiler<'_> {
     pub(super) fn sql(&mut self, statement: &StatementSyntax, into: Option<&Ident>, sql: &ast::SqlSyntax) {
@@ -208,11 +208,7 @@ impl ServiceCompiler<'_> {
             };
             let stored =
                 |compiler: &mut Compiler<'_>| typed(compiler.stored(value, &column.name, column.kind), Type::Any);
-            let value = self.after_selects(&stored).expr;
-            *place = self
-                .symbols
-                .declared
-                .received(Relation::Outside(index), &column.name, value);
+            *place = self.after_selects(&stored).expr;
         }
         Some(Request::CallOutside {
             outside: index,

@@ -1,0 +1,87 @@
+//! The lines of a pasted script that are skipped: its Down part, `begin` and `commit`.
+
+use super::{example, verdict};
+use crate::texts::{command, replaced};
+use crashpoint::analysis::describe::product_remarks;
+use crashpoint::base::texts::Language;
+use crashpoint::language::parse;
+
+const DOWN: &str = "drop table if exists payments;";
+const ADDED: &str = "  create unique index on payments (order_id);";
+
+fn with_down_part(down: &str) -> String {
+    replaced(&example("down-index"), DOWN, down)
+}
+
+fn notes(text: &str, language: Language) -> Vec<String> {
+    let scenario = parse(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"));
+    product_remarks(&scenario, 0, language)
+}
+
+#[test]
+fn a_down_part_ends_at_a_statement_in_another_column_than_its_first() {
+    for down in [
+        DOWN,
+        "drop table payments",
+        "drop table payments; -- saves $$",
+        "    drop table payments;\n    drop table refunds;",
+        "\tdrop table payments;\n\t\n\tdrop table refunds;",
+        "alter table payments\n  drop column order_id,\n  alter column id drop default;",
+        "create table old (\n  id int\n);\ninsert into old\n  select id from payments;",
+        "begin;\n  drop table payments;\ncommit;",
+        "do $body$ begin\n  drop table payments;\n  insert into log values (1);\nend $body$;",
+    ] {
+        let text = with_down_part(down);
+        assert_eq!(verdict(&text), "healthy", "{down}");
+        assert_eq!(verdict(&replaced(&text, ADDED, "")), "duplicate", "{down}");
+    }
+}
+
+#[test]
+fn a_statement_in_the_column_of_the_down_part_is_skipped_and_named() {
+    let text = with_down_part("  drop table payments;");
+    assert_eq!(verdict(&text), "duplicate");
+    let statements = "`drop table payments`, `create unique index on payments (order_id)`";
+    for (language, lines) in [(Language::En, "lines 7 to 10"), (Language::De, "Zeilen 7 bis 10")] {
+        let notes = notes(&text, language);
+        assert!(notes[0].contains(&format!("({lines}): {statements}.")), "{notes:?}");
+    }
+}
+
+#[test]
+fn an_empty_down_part_has_no_note_and_leaves_the_initial_rows() {
+    let text = with_down_part("  insert into payments (order_id) values (7);");
+    assert_eq!(notes(&text, Language::En), [""; 0]);
+    assert_eq!(verdict(&text), "phantom", "payment 7 is there, and has no message");
+}
+
+#[test]
+fn commands_and_library_name_the_skipped_lines_of_the_file() {
+    let text = example("down-index");
+    let note = |line: u32| format!("is skipped (line {line}): `drop table if exists payments`.");
+    for verb in ["run", "sweep", "check"] {
+        for (text, line) in [(text.clone(), 7), (format!("# Payments\n\n```crash\n{text}```\n"), 10)] {
+            let (status, out) = command(&[verb], &text);
+            assert!(status == 0 && out.contains(&note(line)), "{verb}: {out}");
+        }
+    }
+    let run = crashpoint::load(&text).expect("a valid text").run().to_string();
+    assert!(run.contains(&note(7)), "{run}");
+}
+
+#[test]
+fn begin_and_commit_are_names_inside_a_statement() {
+    let text = example("commit-column");
+    let key = ",\n    unique (\n      commit,\n      repo\n    ));";
+    for other in [
+        key,
+        ", unique (repo,\ncommit\n));",
+        ");\nbegin;\ncreate unique index on builds (\n  repo,\n  commit\n);\ncommit;",
+        ");\n  begin\n  create unique index on builds (repo, commit) where\n  commit\n  is not null\n  commit",
+    ] {
+        let text = replaced(&text, key, other);
+        for name in ["commit", "begin"] {
+            assert_eq!(verdict(&text.replace("commit", name)), "healthy", "{name}: {other}");
+        }
+    }
+}
