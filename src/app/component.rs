@@ -2,6 +2,7 @@
 
 mod effects;
 mod features;
+mod held_name;
 mod listeners;
 mod panels;
 mod storage;
@@ -26,6 +27,7 @@ use crate::base::texts;
 use features::Senders;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
+use held_name::HeldName;
 use listeners::listeners;
 use yew::prelude::*;
 
@@ -60,6 +62,7 @@ pub struct Page {
     search: SearchConnection,
     /// The element that had the focus before the last change.
     focus: Option<browser::FocusPath>,
+    held_name: HeldName,
     /// An embedded page stores nothing.
     is_embedded: bool,
     /// Dropping them removes them.
@@ -91,6 +94,7 @@ impl Component for Page {
         Page {
             _listeners: listeners(&model, &send),
             sheet: browser::SheetEntry::new(send.close_sheets.clone()),
+            held_name: HeldName::new(send.root.clone()),
             document: model.session.document,
             is_embedded: model.session.is_embedded,
             title: view.title(),
@@ -110,40 +114,10 @@ impl Component for Page {
     }
 
     fn update(&mut self, _: &Context<Self>, message: PageMessage) -> bool {
-        let update = app::update(&mut self.model, message);
-        let announced = self.announcement.1;
-        for effect in update.effects {
-            match effect {
-                Effect::Announce(text) => self.announcement = (text, announced.wrapping_add(1)),
-                // The page may be closing, and would not be drawn again.
-                Effect::Store(_) | Effect::Storage(_) | Effect::ReplaceFragment(_) | Effect::PushFragment(_)
-                    if self.view.editor.is_typing =>
-                {
-                    self.run_effect(effect)
-                }
-                effect => self.effects.push(effect),
-            }
+        let mut is_changed = false;
+        for message in self.held_name.pass(message) {
+            is_changed |= self.handle(message);
         }
-        if update.redraw == Redraw::Nothing {
-            self.run_effects_if_drawn();
-            return false;
-        }
-        let view = app::redraw(&self.model, &self.view, update.redraw);
-        let is_changed = view != self.view || self.announcement.1 != announced;
-        if (view.language, view.theme) != (self.view.language, self.view.theme) {
-            storage::apply(view.language, view.theme);
-        }
-        // A new title costs a twelfth of the script of a drag step, so it waits until the marker rests.
-        if update.redraw != Redraw::Drag && view.title() != self.title {
-            self.title = view.title();
-            browser::set_title(&self.title);
-        }
-        if is_changed && !matches!(update.redraw, Redraw::Drag | Redraw::Typing) {
-            self.focus.get_or_insert_with(browser::FocusPath::now);
-        }
-        self.view = view;
-        self.undrawn |= is_changed;
-        self.run_effects_if_drawn();
         is_changed
     }
 
@@ -198,6 +172,45 @@ impl Component for Page {
 }
 
 impl Page {
+    /// Returns true if the page must be drawn again.
+    fn handle(&mut self, message: PageMessage) -> bool {
+        let update = app::update(&mut self.model, message);
+        let announced = self.announcement.1;
+        for effect in update.effects {
+            match effect {
+                Effect::Announce(text) => self.announcement = (text, announced.wrapping_add(1)),
+                // The page may be closing, and would not be drawn again.
+                Effect::Store(_) | Effect::Storage(_) | Effect::ReplaceFragment(_) | Effect::PushFragment(_)
+                    if self.view.editor.is_typing =>
+                {
+                    self.run_effect(effect)
+                }
+                effect => self.effects.push(effect),
+            }
+        }
+        if update.redraw == Redraw::Nothing {
+            self.run_effects_if_drawn();
+            return false;
+        }
+        let view = app::redraw(&self.model, &self.view, update.redraw);
+        let is_changed = view != self.view || self.announcement.1 != announced;
+        if (view.language, view.theme) != (self.view.language, self.view.theme) {
+            storage::apply(view.language, view.theme);
+        }
+        // A new title costs a twelfth of the script of a drag step, so it waits until the marker rests.
+        if update.redraw != Redraw::Drag && view.title() != self.title {
+            self.title = view.title();
+            browser::set_title(&self.title);
+        }
+        if is_changed && !matches!(update.redraw, Redraw::Drag | Redraw::Typing) {
+            self.focus.get_or_insert_with(browser::FocusPath::now);
+        }
+        self.view = view;
+        self.undrawn |= is_changed;
+        self.run_effects_if_drawn();
+        is_changed
+    }
+
     /// The bare address says what the page is for, and offers the last own scenario or the first lesson.
     fn greeting(&self) -> Option<Html> {
         let (view, language, ask) = (&self.view, self.view.language, &self.send.ask);

@@ -28,6 +28,7 @@ pub fn listeners(model: &Model, send: &Senders) -> Vec<EventListener> {
             }
         }),
         browser::on_fragment(ask.reform(|fragment: String| Command::OpenLink(fragment.into()))),
+        browser::on_escape_from_menu(send.close.clone()),
         browser::on_shortcut(move |pressed| {
             let action = keys.iter().find(|(keys, _)| keys.contains(&pressed));
             action.into_iter().for_each(|(_, id)| ask_for.emit(Command::Act(id)));

@@ -23,6 +23,12 @@ pub enum MenuMessage {
     ShowInProgram,
 }
 
+impl MenuMessage {
+    pub fn is_renaming(&self) -> bool {
+        matches!(self, MenuMessage::Rename(_))
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct Menu {
     /// Counts the menus that were opened. A renaming keeps it.
@@ -88,7 +94,9 @@ impl Menu {
 
     pub fn update(&mut self, message: MenuMessage, session: &Session) -> Vec<Command> {
         let is_open = session.overlay == Some(MENU);
-        let part = self.part_in(session.loaded.program()).filter(|_| is_open);
+        // A name can arrive after the click that has closed its menu.
+        let applies = is_open || message.is_renaming() && session.has_menus();
+        let part = self.part_in(session.loaded.program()).filter(|_| applies);
         match (message, part) {
             (MenuMessage::Open(key), _) => self.open(&key, session),
             (MenuMessage::Close, _) if is_open => vec![Command::Show(None)],

@@ -20,6 +20,8 @@ pub struct SwitchesState {
     seen: Option<(DocumentId, Offered, Rc<str>)>,
     /// Key of the entry whose tray is open.
     pub(super) open: Option<String>,
+    /// The last message was a renaming, which can change that key.
+    pub(super) is_renamed: bool,
     pub(super) tray: Option<Tray>,
     /// The menu that was opened last. The session says whether it still is.
     pub(super) menu: Menu,
@@ -101,12 +103,24 @@ impl SwitchesState {
             self.open = Some(key.clone());
         }
         // An open tray must not offer the choices of another design, even for a moment.
+        let before_renaming = self.row.clone().filter(|_| self.is_renamed);
+        self.is_renamed = false;
         if self.open.is_some() && !self.is_row_current {
             self.find_row(session);
+        }
+        if let Some(key) = before_renaming.and_then(|before| self.renamed_open_key(&before)) {
+            self.open = Some(key);
         }
         self.tray = self.followed_tray(session);
         self.open.take_if(|_| self.tray.is_none());
         (is_open && !stays_open).then_some(Command::Show(None))
+    }
+
+    /// A renaming leaves each entry at its place in the row, unless it adds or removes one.
+    fn renamed_open_key(&self, before: &SwitchRow) -> Option<String> {
+        let (key, entries) = (self.open.as_ref()?, &self.row.as_ref()?.entries);
+        let place = before.entries.iter().position(|entry| entry.key() == *key)?;
+        (entries.len() == before.entries.len()).then(|| entries[place].key())
     }
 
     /// Returns the tray of the open entry, with its outcomes so far if they are still true.

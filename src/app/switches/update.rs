@@ -59,6 +59,7 @@ pub fn update(state: &mut SwitchesState, message: SwitchesMessage, session: &Ses
         SwitchesMessage::OpenDesign(key) => return open_design(state, key, session),
         SwitchesMessage::Menu(message) => {
             let number = state.menu.number;
+            state.is_renamed = message.is_renaming();
             let commands = state.menu.update(message, session);
             state.open.take_if(|_| state.menu.number != number);
             return commands;

@@ -12,6 +12,7 @@ use yew::prelude::*;
 mod address;
 mod band;
 mod bounds;
+mod box_buttons;
 mod boxes;
 mod clipboard;
 mod field;
@@ -32,9 +33,8 @@ mod zoom;
 
 pub use address::{fragment, is_published, on_fragment, page_address, set_fragment, svg_address};
 pub use band::KeptHeight;
-pub use boxes::{
-    announce_boxes, button_of_part, is_over_picture, keep_menu_placed, on_click_beside_menu, part_under, point_at_part,
-};
+pub use box_buttons::has_box_button;
+pub use boxes::{announce_boxes, is_over_picture, keep_menu_placed, on_click_beside_menu, part_under, point_at_part};
 pub use clipboard::copy_text;
 pub use field::{
     field_text, inserts, is_keystroke, is_pasted, on_any_scroll, put_caret, put_list, replace_text, select_text,
@@ -51,10 +51,10 @@ pub use frame::{
     PanelSize, SizeWatch, announce_resize, close_menu, follow_stuck_height, hold_height, panel_covers_stage,
     scroll_to_top,
 };
-pub use keys::{is_in, key_name, on_find, on_presenter_key, on_shortcut};
+pub use keys::{is_in, key_name, on_escape_from_menu, on_find, on_presenter_key, on_shortcut};
 pub use picture::{asks_for_rows, is_tap_on_item, light_pointed_items, likely_picture_width, picture_room};
 pub use pointer::{
-    capture, carry, closest_attribute, closest_number, is_beside, prevent_touch_scrolling, track_pointer, within,
+    Press, capture, carry, closest_attribute, closest_number, is_beside, prevent_touch_scrolling, track_pointer, within,
 };
 pub use scrolling::{
     reveal_first_within, reveal_line, reveal_rightwards, reveal_within, scroll_down_to_line, scroll_to,

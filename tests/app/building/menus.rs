@@ -205,3 +205,16 @@ fn a_built_system_shows_all_its_boxes_on_a_laptop() {
         add(&mut model, "queue:bus.events_billing", "copy");
     }
 }
+
+#[test]
+fn an_open_tray_follows_a_renaming() {
+    let mut model = shop_with_two_consumers();
+    let entries = open_menu(&mut model, "service:Billing").groups[0].entries.clone();
+    let ack = entries.iter().find(|entry| entry.key.starts_with("ack:"));
+    update(&mut model, SwitchesMessage::Toggle(ack.expect("a switch").key.clone()));
+    click(&mut model, MenuMessage::Rename("Invoicing".to_owned()));
+
+    let entries = menu(&mut model).groups[0].entries.clone();
+    let open = entries.iter().filter(|entry| entry.is_open);
+    assert_eq!(Vec::from_iter(open.map(|entry| entry.key.as_str())), ["ack:Invoicing"]);
+}

@@ -34,11 +34,11 @@ pub fn BoxMenu(props: &BoxMenuProps) -> Html {
     use_place(&panel, menu, &close);
     use_focus(&panel, content.clone(), menu, props.tray.as_deref());
 
-    let (escape, cycled) = (close.clone(), panel.clone());
-    let onkeydown = Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
-        "Escape" if !event.default_prevented() => escape.emit(()),
-        "Tab" => browser::cycle_focus(&cycled, &event),
-        _ => {}
+    let cycled = panel.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Tab" {
+            browser::cycle_focus(&cycled, &event);
+        }
     });
     let heading = match &menu.part {
         Some(part) if part.is_editable => html! {
@@ -48,7 +48,8 @@ pub fn BoxMenu(props: &BoxMenuProps) -> Html {
         None => html! { <h2>{ &menu.title }</h2> },
     };
     html! {
-        <div ref={panel} class="box-menu" role="dialog" aria-label={menu.title.clone()} tabindex="-1" {onkeydown}>
+        <div ref={panel} class="box-menu" role="dialog" aria-label={menu.title.clone()} tabindex="-1" {onkeydown}
+            data-menu-for={menu.part.as_ref().map(|part| part.key.clone())}>
             <div class="box-menu-head">
                 { heading }
                 <span class="box-menu-kind">{ menu.part.as_ref().map_or("", |part| part.kind) }</span>
@@ -79,16 +80,18 @@ fn use_place(panel: &NodeRef, menu: &MenuView, close: &Callback<()>) {
     });
 }
 
-/// The focus goes into each menu and tray that opens. In the end it returns to the box, or else to where it came from.
+/// The focus goes into each menu and tray that opens. In the end it returns to where it came from, unless the menu has a box:
+/// [`browser::FocusPath`] goes there once the picture is drawn.
 #[hook]
 fn use_focus(panel: &NodeRef, content: NodeRef, menu: &MenuView, tray: Option<&TrayView>) {
     let opener = use_memo((), |()| browser::focused());
-    let last_part = use_mut_ref(|| None);
+    let last_part = use_mut_ref(|| None::<String>);
     *last_part.borrow_mut() = menu.part.as_ref().map(|part| part.key.clone());
     use_effect_with((), move |()| {
         move || {
-            let target = last_part.take().and_then(|key| browser::button_of_part(&key));
-            browser::after(0, move || browser::return_focus(target.or((*opener).clone()))).forget();
+            if !last_part.take().is_some_and(|key| browser::has_box_button(&key)) {
+                browser::after(0, move || browser::return_focus((*opener).clone())).forget();
+            }
         }
     });
 

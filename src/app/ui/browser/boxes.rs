@@ -39,18 +39,9 @@ pub fn part_under(event: &MouseEvent) -> Option<String> {
     smallest.get_attribute("data-part").filter(|_| is_over_picture(event))
 }
 
-fn box_of(key: &str) -> Option<Element> {
-    with_key(".picture-part", key)
-}
-
-/// The button by which keys and screen readers open the menu of a box.
-pub fn button_of_part(key: &str) -> Option<Element> {
-    with_key(".picture-keys [data-part]", key)
-}
-
 /// A name can have characters that a selector would have to escape.
-fn with_key(selector: &str, key: &str) -> Option<Element> {
-    let found = document().query_selector_all(selector).ok()?;
+fn box_of(key: &str) -> Option<Element> {
+    let found = document().query_selector_all(".picture-part").ok()?;
     elements(&found).find(|element| element.get_attribute("data-part").as_deref() == Some(key))
 }
 

@@ -1,5 +1,6 @@
 //! Moves the keyboard focus, and finds a new place for it when its element is removed.
 
+use super::box_buttons::MenuOfBox;
 use super::{after, elements, is_in};
 use gloo::utils::document;
 use wasm_bindgen::JsCast;
@@ -184,32 +185,42 @@ pub fn focus_main() {
 /// Focusable elements except text fields: on a phone they open the keyboard.
 const FOCUSABLE: &str = "button:enabled, a[href], summary, select:enabled, [role=slider]";
 
-/// The element that has the focus and those around it, from the inside out.
-pub struct FocusPath(Vec<Element>);
+/// The place of the focus before a change of the page.
+pub struct FocusPath {
+    /// The element that has it and those around it, from the inside out.
+    elements: Vec<Element>,
+    menu: Option<MenuOfBox>,
+}
 
 impl FocusPath {
     pub fn now() -> FocusPath {
-        FocusPath(std::iter::successors(focused(), |element| element.parent_element()).collect())
+        FocusPath {
+            elements: std::iter::successors(focused(), |element| element.parent_element()).collect(),
+            menu: MenuOfBox::now(),
+        }
     }
 
     /// If the element is gone or cannot be used any more, gives the focus to the nearest one that can.
     pub fn keep(&self) {
+        if let Some(menu) = self.menu.as_ref().filter(|menu| menu.is_closed()) {
+            return return_focus(menu.nearest_button());
+        }
         let has_tag = |element: &Element, tag| element.tag_name() == tag;
         let is_disabled = |element: &Element| element.matches(":disabled").unwrap_or(false);
-        if let Some(dialog) = self.0.iter().find(|element| has_tag(element, "DIALOG")) {
+        if let Some(dialog) = self.elements.iter().find(|element| has_tag(element, "DIALOG")) {
             // A dialog returns the focus by itself, but a slow redraw can remove that element afterwards.
             if !dialog.is_connected() {
                 after(0, || return_focus(None)).forget();
             }
             return;
         }
-        // The menu of a box returns the focus to that box.
+        // A menu without a box returns the focus by itself.
         let is_closed_menu = |element: &Element| !element.is_connected() && element.matches(".box-menu") == Ok(true);
-        if self.0.iter().any(is_closed_menu) || self.0.first().is_none_or(|lost| has_tag(lost, "BODY")) {
+        if self.elements.iter().any(is_closed_menu) || self.elements.first().is_none_or(|lost| has_tag(lost, "BODY")) {
             return;
         }
         if is_focus_lost() || focused().is_some_and(|element| is_disabled(&element)) {
-            let around = self.0.iter().skip(1).filter(|element| element.is_connected());
+            let around = self.elements.iter().skip(1).filter(|element| element.is_connected());
             if let Some(next) = around.filter_map(|around| first_focusable(around, FOCUSABLE)).next() {
                 focus(&next);
             }

@@ -1,10 +1,10 @@
 //! Names of keys, and listeners for the keys of the whole page.
 
 use gloo::events::{EventListener, EventListenerOptions};
-use gloo::utils::window;
+use gloo::utils::{document, window};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
-use yew::KeyboardEvent;
+use yew::{Callback, KeyboardEvent};
 
 /// Returns the key with its modifiers, as "Shift+Alt+ArrowDown" or "Ctrl+Z". The Mac's command key counts as Ctrl. Shift is left out
 /// for signs such as `?`, because keyboards differ in which of them need it.
@@ -78,6 +78,17 @@ pub fn on_presenter_key(pressed: impl Fn(&str) -> bool + 'static) -> EventListen
         if !is_kept && pressed(&key_name(key)) {
             key.prevent_default();
             key.stop_propagation();
+        }
+    })
+}
+
+/// Calls for Escape while the menu of a box or a marker is open, wherever the focus is. A control that has used the key keeps it.
+pub fn on_escape_from_menu(close: Callback<()>) -> EventListener {
+    EventListener::new(&window(), "keydown", move |event| {
+        let is_escape = |key: &KeyboardEvent| key.key() == "Escape" && !key.default_prevented() && !key.is_composing();
+        let is_open = || matches!(document().query_selector(".box-menu, .menu-layer"), Ok(Some(_)));
+        if event.dyn_ref::<KeyboardEvent>().is_some_and(is_escape) && is_open() {
+            close.emit(());
         }
     })
 }

@@ -1,7 +1,10 @@
 //! Follows a pointer, and finds what is under it.
 
+use super::after;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::window;
+use std::cell::Cell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -35,6 +38,44 @@ pub fn track_pointer(
         listen("pointerup", on_up),
         listen("pointercancel", on_cancel),
     ]
+}
+
+/// Knows whether a pointer is pressed anywhere on the page.
+pub struct Press {
+    is_down: Rc<Cell<bool>>,
+    _listeners: Vec<EventListener>,
+}
+
+impl Press {
+    /// A tap sends the events of a mouse after its own, and moves the focus only then.
+    const BEGINNINGS: [&str; 2] = ["pointerdown", "mousedown"];
+    /// A context menu can swallow the release, so a key ends a press too.
+    const ENDS: [&str; 4] = ["pointerup", "pointercancel", "mouseup", "keydown"];
+
+    /// `ended` is called after each press, and after the click that follows it.
+    pub fn watch(ended: Callback<()>) -> Press {
+        let is_down = Rc::new(Cell::new(false));
+        let listen = |event: &'static str| {
+            let (is_down, ended) = (is_down.clone(), ended.clone());
+            let begins = Self::BEGINNINGS.contains(&event);
+            let options = EventListenerOptions::run_in_capture_phase();
+            EventListener::new_with_options(&window(), event, options, move |_| {
+                let was_down = is_down.replace(begins);
+                if was_down && !begins {
+                    let ended = ended.clone();
+                    after(0, move || ended.emit(())).forget();
+                }
+            })
+        };
+        Press {
+            _listeners: Self::BEGINNINGS.into_iter().chain(Self::ENDS).map(listen).collect(),
+            is_down,
+        }
+    }
+
+    pub fn is_down(&self) -> bool {
+        self.is_down.get()
+    }
 }
 
 /// Keeps a finger from scrolling until the returned listener is dropped. Safari on iOS ignores `touch-action` within an SVG drawing,
