@@ -61,6 +61,8 @@ pub enum StorageAnswer {
     },
     /// The storage is full or forbidden.
     Refused,
+    /// The same for [`StorageRequest::Add`], with the first text that is not kept.
+    NotAdded(Rc<str>),
 }
 
 /// A browser's storage, or a test's.
@@ -98,7 +100,7 @@ pub fn answer(storage: &mut impl Storage, request: StorageRequest) -> StorageAns
                 }
                 let key = free_key(storage);
                 if !storage.write(key, Some(&text)) {
-                    return StorageAnswer::Refused;
+                    return StorageAnswer::NotAdded(text);
                 }
                 known.push(text);
             }

@@ -2,7 +2,7 @@
 
 use super::look::Looks;
 use super::replacement::{is_emptied, is_other_scenario};
-use crate::app::core::command::{Command, Effect, Preference};
+use crate::app::core::command::{Command, Effect, Opening, Preference};
 use crate::app::core::design_text::same_design;
 use crate::app::core::kept::{
     DocumentId, InvalidEdit, KeptKey, KeptScenario, StorageAnswer, StorageRequest, TextBehindAddress,
@@ -26,8 +26,8 @@ pub struct SavedState {
     is_picker_open: bool,
     /// The reader has been told that the storage refuses texts.
     is_refused: bool,
-    /// The edit that the storage refused before this tab was loaded again.
-    refused_edit: Option<Rc<str>>,
+    /// A text that the storage has refused before it was open: a paste, a file, or an edit before a reload.
+    refused_text: Option<Rc<str>>,
     /// The refused edit that the tab remembers for its next reload.
     remembered: Option<Rc<str>>,
     behind_address: Option<TextBehindAddress>,
@@ -97,6 +97,11 @@ struct SavedDocument {
 }
 
 impl SavedDocument {
+    /// Lets the open text count as typed into an empty editor, so that it is written, or else reported and remembered.
+    fn count_as_typed(&mut self) {
+        (self.opened, self.last, self.shown) = ("".into(), "".into(), "".into());
+    }
+
     /// Makes a text the last one. A different scenario does not overwrite the stored one.
     fn advance(&mut self, text: &Rc<str>, is_other: bool, scenarios: &[SavedScenario]) {
         let before = std::mem::replace(&mut self.last, text.clone());
@@ -121,7 +126,7 @@ impl SavedState {
     pub fn new(start: &StartOptions) -> SavedState {
         SavedState {
             invalid_edit: start.invalid_edit.clone(),
-            refused_edit: start.refused_edit.clone(),
+            refused_text: start.refused_edit.clone(),
             remembered: start.refused_edit.clone(),
             behind_address: start.text_behind_address.clone(),
             ..SavedState::default()
@@ -204,17 +209,10 @@ impl SavedState {
     }
 
     fn sync_document(&mut self, session: &Session) -> Option<StorageRequest> {
-        // A reload has brought the refused edit back. It counts as typed again, so it is written or reported.
-        let is_refused_edit = self.refused_edit.take().is_some_and(|edit| edit == session.text);
-        let opened = if is_refused_edit {
-            "".into()
-        } else {
-            session.text.clone()
-        };
         let document = self.documents.entry(session.document).or_insert_with(|| SavedDocument {
-            last: opened.clone(),
-            shown: opened.clone(),
-            opened,
+            last: session.text.clone(),
+            shown: session.text.clone(),
+            opened: session.text.clone(),
             looks: Looks::default(),
             kept: kept_as(&session.text, &self.scenarios, self.invalid_edit.as_ref()),
             is_new: false,
@@ -222,6 +220,9 @@ impl SavedState {
             is_refused: false,
             replaced: Vec::new(),
         });
+        if self.refused_text.take_if(|text| *text == session.text).is_some() {
+            document.count_as_typed();
+        }
         // An emptied editor must not wipe what is kept.
         if is_emptied(&session.text) || document.is_writing || document.shown == session.text {
             return None;
@@ -284,7 +285,18 @@ impl SavedState {
                 commands
             }
             StorageAnswer::Refused => self.refused(session),
+            StorageAnswer::NotAdded(text) => self.not_added(text, session),
         }
+    }
+
+    /// The text opens, also as one of several: the tab can remember only the open one, and the picker would cover the notice.
+    fn not_added(&mut self, text: Rc<str>, session: &Session) -> Vec<Command> {
+        let shown = match text == session.text {
+            true => Command::Show(None),
+            false => Command::Open(Opening::Design(text.clone())),
+        };
+        (self.refused_text, self.is_refused) = (Some(text), true);
+        vec![Command::Notify(NoticeKind::NotKept), shown]
     }
 
     fn refused(&mut self, session: &Session) -> Vec<Command> {
