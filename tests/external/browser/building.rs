@@ -14,11 +14,6 @@ const IS_IN_ITS_PLACE: &str = "((menu, others) => menu.left >= 0 && menu.right <
     (document.querySelector('.box-menu').getBoundingClientRect(),
     ['.verdict', '.picture-selected > rect'].map((part) => document.querySelector(part).getBoundingClientRect()))";
 
-async fn tap(page: &Page, pointer: Pointer, selector: &str) {
-    page.press_and_move(pointer, page.centre(selector).await, &[]).await;
-    page.release(pointer).await;
-}
-
 async fn box_of(page: &Page, part: &str) -> Point {
     page.centre(&format!(".picture-part[data-part='{part}'] > rect")).await
 }
@@ -50,19 +45,19 @@ fn a_shop_with_two_consumers_and_a_mail_takes_seven_clicks_or_taps() {
             }
             page.open("").await;
             page.click(".header-new").await;
-            tap(page, pointer, ".own-build .preset").await;
+            page.tap(pointer, ".own-build .preset").await;
             menu_opens(page, "Shop, service").await;
             assert_eq!(axe_violations(page).await, json!([]));
 
-            tap(page, pointer, "[data-add=event]").await;
+            page.tap(pointer, "[data-add=event]").await;
             menu_opens(page, "events, queue").await;
-            tap(page, pointer, "[data-add=consumer]").await;
+            page.tap(pointer, "[data-add=consumer]").await;
             menu_opens(page, "Warehouse, service").await;
-            tap(page, pointer, &format!("[data-part='{QUEUE}'] .picture-plus")).await;
+            page.tap(pointer, &format!("[data-part='{QUEUE}'] .picture-plus")).await;
             menu_opens(page, "events, queue").await;
-            tap(page, pointer, "[data-add=copy]").await;
+            page.tap(pointer, "[data-add=copy]").await;
             menu_opens(page, "Billing, service").await;
-            tap(page, pointer, "[data-add=mail]").await;
+            page.tap(pointer, "[data-add=mail]").await;
             assert_is_built(page).await;
         });
     }

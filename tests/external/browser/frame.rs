@@ -127,7 +127,7 @@ fn the_splitter_moves_by_mouse_keys_and_touch() {
         page.open("").await;
         page.open_panel("state").await;
         let (width, height) = (side(".panels", "width"), side(".panels", "height"));
-        let edge = page.centre(".splitter").await;
+        let edge = page.reach(".splitter").await;
         page.drag(Pointer::Mouse, edge, edge.moved(640.0 - edge.x, 0.0)).await;
         page.wait_until(&format!("Math.abs({width} - 640) < 14")).await;
         let dragged = pixels(page, &width).await;
@@ -142,7 +142,7 @@ fn the_splitter_moves_by_mouse_keys_and_touch() {
         page.touch_screen().await;
         page.becomes("document.querySelector('.splitter').ariaOrientation", "horizontal")
             .await;
-        let edge = page.centre(".splitter").await;
+        let edge = page.reach(".splitter").await;
         page.drag(Pointer::Finger, edge, edge.moved(0.0, 200.0 - edge.y)).await;
         page.wait_until(&format!("Math.abs({height} - 644) < 10")).await;
     });

@@ -15,6 +15,17 @@ use crate::page::Page;
 /// Moves between press and release.
 const DRAG_MOVES: u32 = 8;
 
+/// A function that returns the centre of an element, and what else a pointer would hit there. A part of a control is pressed through
+/// that control, and an element that takes no events through the nearest one around it that does.
+const AIM: &str = "(target) => {
+    const box = target.getBoundingClientRect();
+    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+    let receiver = target.closest('button, [role=button], [role=slider]') ?? target;
+    while (getComputedStyle(receiver).pointerEvents === 'none') receiver = receiver.parentElement;
+    const hit = document.elementFromPoint(x, y);
+    return { x, y, obstacle: receiver.contains(hit) ? null : hit?.outerHTML.slice(0, 200) ?? 'no part of the window' };
+}";
+
 /// A point of the viewport in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
@@ -68,7 +79,7 @@ impl Page {
             .unwrap_or_else(|error| panic!("cannot click {selector}: {error}"));
     }
 
-    /// Waits for the first element of a CSS selector, scrolls it into view and returns its centre.
+    /// Waits for the first element of a CSS selector, scrolls it into view and returns its centre. To press it, use [`Page::reach`].
     pub async fn centre(&self, selector: &str) -> Point {
         let found = format!("document.querySelector({})", json!(selector));
         self.wait_until(&format!("{found} !== null")).await;
@@ -81,6 +92,35 @@ impl Page {
         let centre = self.run(&script).await;
         let [x, y] = [0, 1].map(|at| centre[at].as_f64().expect("a coordinate"));
         Point { x, y }
+    }
+
+    /// Waits for the first element of a CSS selector, scrolls until a pointer can press its centre, and returns that point.
+    /// Fails at once if something else lies there.
+    pub async fn reach(&self, selector: &str) -> Point {
+        let found = format!("document.querySelector({})", json!(selector));
+        self.wait_until(&format!("{found} !== null")).await;
+        let mut obstacle = String::new();
+        // At the edge of its scroller an element can be under what sticks there, such as the names of the lanes.
+        for place in ["nearest", "center"] {
+            self.run(&format!(
+                "{found}.scrollIntoView({{ block: '{place}', inline: '{place}', behavior: 'instant' }});"
+            ))
+            .await;
+            self.settle().await;
+            let aim = self.value(&format!("({AIM})({found})")).await;
+            let Some(other) = aim["obstacle"].as_str() else {
+                let [x, y] = ["x", "y"].map(|axis| aim[axis].as_f64().expect("a coordinate"));
+                return Point { x, y };
+            };
+            other.clone_into(&mut obstacle);
+        }
+        panic!("cannot press {selector}: at its centre lies {obstacle}");
+    }
+
+    /// Presses and releases the first element of a CSS selector.
+    pub async fn tap(&self, pointer: Pointer, selector: &str) {
+        self.press_at(pointer, self.reach(selector).await).await;
+        self.release(pointer).await;
     }
 
     /// Presses, moves in several steps, and releases.

@@ -50,6 +50,39 @@ fn touch_drags_send_pointer_events() {
     drags(Pointer::Finger, "touch");
 }
 
+/// Moves the box far down a scroller, and covers the lowest pixels of the window.
+async fn cover_the_box(page: &Page, pixels: u32) {
+    open_a_box(page).await;
+    page.run(&format!(
+        "const [box, scroller, cover] = [document.getElementById('box'), document.createElement('div'), document.createElement('div')];
+         box.style.cssText = 'height: 100px; margin: 2000px 0';
+         scroller.style.cssText = 'position: fixed; inset: 0; overflow: auto';
+         cover.style.cssText = 'position: fixed; inset: auto 0 0; height: {pixels}px';
+         cover.id = 'cover';
+         scroller.append(box);
+         document.body.append(scroller, cover);"
+    ))
+    .await;
+}
+
+#[test]
+fn a_finger_scrolls_its_target_from_under_a_bar() {
+    with_page(async |page| {
+        cover_the_box(page, 200).await;
+        page.tap(Pointer::Finger, "#box").await;
+        page.wait_until("noted.some(([type]) => type === 'pointerup')").await;
+    });
+}
+
+#[test]
+#[should_panic(expected = "cannot press #box: at its centre lies <div")]
+fn a_finger_fails_at_once_if_its_target_is_covered() {
+    with_page(async |page| {
+        cover_the_box(page, 900).await;
+        page.tap(Pointer::Finger, "#box").await;
+    });
+}
+
 #[test]
 fn keys_are_sent_with_their_modifiers() {
     with_page(async |page| {

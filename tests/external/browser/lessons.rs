@@ -19,10 +19,7 @@ type Hand = Option<Pointer>;
 
 async fn press(page: &Page, hand: Hand, selector: &str) {
     match hand {
-        Some(pointer) => {
-            page.press_at(pointer, page.centre(selector).await).await;
-            page.release(pointer).await;
-        }
+        Some(pointer) => page.tap(pointer, selector).await,
         None => {
             page.focus(selector).await;
             page.keys(&["Enter"]).await;
@@ -103,7 +100,9 @@ async fn solve(page: &Page, hand: Hand, step: &Step, attempt: Option<Attempt>) {
             press(page, hand, &format!(".lesson-lines [data-line='{line}'] button")).await
         }
         (Task::Find(find), _) if find.target == Target::Crash => {
-            try_each(page, hand, ".cell[aria-pressed=false]").await
+            // A pointer aims at the dot: the tags of a marker lie over the lower half of its cell.
+            let dot = if hand.is_some() { " > path" } else { "" };
+            try_each(page, hand, &format!(".cell[aria-pressed=false]{dot}")).await
         }
         (Task::Repair(_), Some(Attempt::Text(text))) => switch_to(page, hand, &text).await,
         _ => panic!("this test cannot do the step {}", step.id),

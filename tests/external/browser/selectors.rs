@@ -120,7 +120,7 @@ impl Page {
         let place = self
             .value(&format!("document.querySelectorAll('.marker')[{marker}].id"))
             .await;
-        self.centre(&format!(
+        self.reach(&format!(
             "#{} .marker-handle",
             place.as_str().expect("markers have an id")
         ))

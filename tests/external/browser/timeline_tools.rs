@@ -24,7 +24,7 @@ fn the_spare_crash_is_dropped_on_a_step() {
         for pointer in [Pointer::Mouse, Pointer::Finger] {
             page.open(&preset("O3")).await;
             page.becomes(MARKERS, json!([])).await;
-            let spare = page.centre(".fault-spare").await;
+            let spare = page.reach(".fault-spare").await;
             // The right half of the step.
             let step = page.centre("[data-lane=Relay] .block rect").await.moved(20.0, 0.0);
             page.press_at(pointer, spare).await;
