@@ -100,7 +100,7 @@ fn copy_of_inputs(release: &str) -> PathBuf {
 #[test]
 fn each_command_line_keeps_its_exit_status_and_json_keys() {
     let mut failures = Vec::new();
-    let counts: [usize; RELEASES.len()] = [40, 42, 13, 15, 13, 9];
+    let counts: [usize; RELEASES.len()] = [40, 42, 13, 15, 13, 9, 7];
     for (release, count) in RELEASES.into_iter().zip(counts) {
         let commands = rows::<3>(&format!("{release}/commands.txt"));
         assert_eq!(commands.len(), count);
@@ -193,13 +193,14 @@ fn each_doubt_of_a_baseline_keeps_its_kind_and_subject() {
             .map(|doubt| ["file", "kind", "subject"].map(|key| doubt[key].clone()))
             .collect()
     };
-    for (release, line) in [
-        ("837fcbb", "check designs --format json"),
-        ("60d20b0", "check designs --strict --format json"),
-        ("cf6f4ef", "check designs --format json"),
+    for (release, line, count) in [
+        ("837fcbb", "check designs --format json", 4),
+        ("60d20b0", "check designs --strict --format json", 4),
+        ("cf6f4ef", "check designs --format json", 4),
+        ("597a18e", "check designs --format json", 1),
     ] {
         let known = doubts(read(&format!("{release}/baseline.json")).as_bytes());
-        assert_eq!(known.len(), 4, "{release}");
+        assert_eq!(known.len(), count, "{release}");
         let output = crashpoint(release, line, Path::new(""));
         assert_eq!(doubts(&output.stdout), known, "{release}");
     }

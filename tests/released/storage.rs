@@ -2,7 +2,7 @@
 
 use crate::{read, start_at};
 use crashpoint::app::core::command::{Command, Effect, Opening};
-use crashpoint::app::core::kept::{self, InvalidEdit, KeptKey, Storage, StorageRequest};
+use crashpoint::app::core::kept::{self, InvalidEdit, KeptKey, Storage, StorageRequest, TextBehindAddress};
 use crashpoint::app::core::session::{Overlay, StartOptions};
 use crashpoint::app::saved::SavedMessage;
 use crashpoint::app::{self, Model, PageMessage, lesson};
@@ -232,4 +232,30 @@ fn a_refused_edit_opens_after_a_reload_and_is_stored() {
     assert!(page.model.session.notices.is_empty());
     expected.0.insert(4, edit);
     assert_eq!(page.storage, expected);
+}
+
+#[test]
+fn a_built_system_a_story_with_an_addition_and_a_doubted_relay_open_as_stored() {
+    let verdicts = open_each_as_stored("597a18e/page", &[1, 2, 3]);
+    assert_eq!(verdicts, ["duplicate", "lost", "healthy"]);
+}
+
+#[test]
+fn a_reload_at_the_run_of_a_doubt_opens_the_text_behind_it_and_stores_no_copy() {
+    const FOLDER: &str = "597a18e/page";
+    let [fragment, text] = ["fragment", "text"].map(|key| stored(FOLDER, "sessionStorage", &format!("behind-address.{key}")));
+    let at_run = start_at(&format!("#{fragment}"));
+    assert!(app::open(&at_run).0.session.text.contains("order by"));
+
+    let start = StartOptions {
+        text_behind_address: Some(TextBehindAddress {
+            fragment: fragment.into(),
+            text: text.as_str().into(),
+        }),
+        ..at_run
+    };
+    let storage = scenarios_with_keys(FOLDER, &[1, 2, 3]);
+    let page = Page::open(&start, storage.clone());
+    assert_eq!(*page.model.session.text, text);
+    assert_eq!(page.storage, storage);
 }

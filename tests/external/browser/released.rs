@@ -1,11 +1,13 @@
 //! The storage keys of earlier releases. The other released promises are tested in `tests/released`.
 
 use crate::page::with_page;
+use crate::selectors::TEXT;
 use serde_json::json;
 
 const STORAGE: &str = include_str!("../../released/7147834/storage.json");
 const STORAGE_WITH_PROGRESS: &str = include_str!("../../released/fc2d028/page/storage.json");
 const STORAGE_WITH_REFUSED_EDIT: &str = include_str!("../../released/cf6f4ef/page/storage.json");
+const STORAGE_AT_A_DOUBT: &str = include_str!("../../released/597a18e/page/storage.json");
 
 #[test]
 fn the_released_storage_keys_are_read() {
@@ -81,5 +83,28 @@ fn the_released_key_of_a_refused_edit_is_read() {
         page.client.refresh().await.expect("the page to load again");
         page.wait_until("localStorage['crashpoint.own.4']?.startsWith('scenario O2')")
             .await;
+    });
+}
+
+#[test]
+fn the_released_keys_of_the_text_behind_the_address_are_read() {
+    with_page(async |page| {
+        page.open("").await;
+        let text = page
+            .run(&format!(
+                "const released = {STORAGE_AT_A_DOUBT};
+                 Object.assign(localStorage, released.localStorage);
+                 Object.assign(sessionStorage, released.sessionStorage);
+                 const address = location.origin + '/#' + sessionStorage['crashpoint.behind-address.fragment'];
+                 addEventListener('pagehide', () => sessionStorage.setItem('crashpoint.address', address));
+                 history.replaceState(null, '', address);
+                 return sessionStorage['crashpoint.behind-address.text'];"
+            ))
+            .await;
+        page.client.refresh().await.expect("the page to load again");
+        page.wait_until("'started' in document.documentElement.dataset").await;
+        page.becomes(TEXT, text).await;
+        page.click(".header-scenario").await;
+        page.becomes("document.querySelectorAll('[data-own]').length", 3).await;
     });
 }
