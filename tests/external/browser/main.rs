@@ -10,6 +10,7 @@
 //! | patterns and stories, result card, panel, splitter, welcome | `frame` |
 //! | switches, slider of a number, dragged steps | `switches` |
 //! | menus of the boxes, building by clicks, the bolt on a service | `building` |
+//! | a click after a typed name, Escape, the focus after a menu | `menus` |
 //! | the 16 stories fit the window, and stay still | `one_screen` |
 //! | received links on phone and laptop; Back closes a sheet | `received` |
 //! | system picture; presets as they open, and nothing jumps during their drag | `picture`; `every_preset` |
@@ -83,6 +84,7 @@ mod layout;
 mod lessons;
 mod links;
 mod markers;
+mod menus;
 mod one_screen;
 mod open;
 mod picker;

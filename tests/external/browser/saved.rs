@@ -1,7 +1,7 @@
 //! The reader's own scenarios: new, kept, renamed, reopened.
 
 use crate::page::{Page, with_page};
-use crate::selectors::{LOST, TEXT, VERDICT};
+use crate::selectors::{LOST, NOTICES, TEXT, VERDICT};
 use serde_json::json;
 
 const TITLES: &str = "[...document.querySelectorAll('[data-own]')].map((own) => own.innerText.trim())";
@@ -139,5 +139,34 @@ fn a_text_that_is_too_long_for_a_link_is_open_again_after_a_reload() {
         page.client.refresh().await.expect("the page to load again");
         page.wait_until("'started' in document.documentElement.dataset").await;
         page.becomes(crate::selectors::TEXT, text).await;
+    });
+}
+
+#[test]
+fn a_paste_that_the_storage_refuses_keeps_its_warning_over_reloads() {
+    const PASTED: &str = "scenario pasted\ndatabase db\n  table t (id int)\n";
+    let has_warning = format!("{NOTICES}.some((notice) => notice.includes('does not store'))");
+    with_page(async |page| {
+        page.open("").await;
+        page.run(&format!(
+            "for (let size = 1 << 23; size >= 1; size >>= 1) {{
+                 try {{ localStorage.filling = (localStorage.filling ?? '') + 'x'.repeat(size); }} catch {{}}
+             }}
+             const clipboardData = new DataTransfer();
+             clipboardData.setData('text/plain', {});
+             document.body.dispatchEvent(new ClipboardEvent('paste', {{ clipboardData, bubbles: true }}));",
+            json!(PASTED)
+        ))
+        .await;
+        for _ in 0..3 {
+            page.wait_until(&has_warning).await;
+            page.becomes(TEXT, PASTED).await;
+            page.client.refresh().await.expect("the page to load again");
+        }
+
+        page.wait_until(&has_warning).await;
+        page.run("localStorage.removeItem('filling')").await;
+        page.client.refresh().await.expect("the page to load again");
+        page.becomes("localStorage['crashpoint.own.1']", PASTED).await;
     });
 }
