@@ -69,7 +69,7 @@ fn a_refused_edit_is_kept_after_a_reload_if_there_is_room_again() {
 const PASTED: &str = "scenario pasted\ndatabase db\n  table t (id int)\n";
 
 fn paste(texts: &[&str]) -> SavedMessage {
-    SavedMessage::OpenFiles(vec![texts.concat()])
+    SavedMessage::OpenFiles(texts.iter().map(|text| (*text).to_owned()).collect())
 }
 
 /// After a reload the pasted text is open with its warning. With room it is stored.
