@@ -84,8 +84,8 @@ edit-clause = { $edit ->
     [park-row] { $who } macht nach einer fehlerhaften Zeile weiter und holt sie nach 5 Fehlschlägen nicht mehr
     [group-by-key] Nachrichten mit demselben Key werden nacheinander verarbeitet
     [own-id] jede Nachricht bekommt eine eigene ID
-    [perhaps-twice] das Versprechen lautet dann „mindestens einmal“
-    [perhaps-never] das Versprechen lautet dann „höchstens einmal“
+    [perhaps-twice] das Versprechen zu { $who } lautet dann „mindestens einmal“
+    [perhaps-never] das Versprechen zu { $who } lautet dann „höchstens einmal“
     [raise-error] eine Ablehnung, ein Ausfall, ein Timeout oder ein Konflikt mit einer anderen Transaktion beendet den Durchlauf, sodass die Nachricht oder Zeile erneut an die Reihe kommt
     [fetch-one] { $who } holt die Nachrichten einzeln ab
    *[other] { $who } speichert den Auftrag mit seinen Daten in einer Transaktion, und ein Relay sendet ihn aus der Outbox
@@ -283,6 +283,7 @@ offer-heading = { $rule ->
     [renew-lease] Frist verlängern
    *[other] { $name }
 }
+offer-choice-at = { $choice } bei { $parties }
 offer-heading-in = { $rule ->
     [outbox] Outbox in { $service } einbauen
     [inbox] Inbox in { $service } einbauen

@@ -87,8 +87,8 @@ edit-clause = { $edit ->
     [park-row] { $who } goes on after a row that fails, and no longer takes it after 5 failures
     [group-by-key] messages with the same key are processed one after the other
     [own-id] each message gets an id of its own
-    [perhaps-twice] the promise becomes “at least one”
-    [perhaps-never] the promise becomes “at most one”
+    [perhaps-twice] the promise about { $who } becomes “at least one”
+    [perhaps-never] the promise about { $who } becomes “at most one”
     [raise-error] a refusal, an outage, a timeout or a clash with another transaction ends the pass, so the message or row is tried again
     [fetch-one] { $who } fetches one message at a time
    *[other] { $who } saves its request in an outbox, in one transaction with its data, and a relay sends it
@@ -314,6 +314,8 @@ offer-heading = { $rule ->
     [renew-lease] renew the lease
    *[other] { $name }
 }
+# Arguments: $choice, $parties
+offer-choice-at = { $choice } at { $parties }
 # Arguments: $heading, $service, $rule
 offer-heading-in = { $rule ->
     [outbox] { $heading } to { $service }

@@ -26,7 +26,7 @@ fn repaired() -> Model {
     switch(&mut model, "key:Stripe", "on");
     let twice = changes(&mut model)
         .iter()
-        .position(|offer| offer.name == "Perhaps twice");
+        .position(|offer| offer.name.starts_with("Perhaps twice at "));
     update(&mut model, result::ResultMessage::TakeChange(twice.expect("a choice")));
     finish(&mut model);
     model
@@ -85,8 +85,11 @@ fn the_copied_diagram_is_the_repaired_design_and_the_old_answers_go() {
 fn each_promise_has_a_line_and_parallel_queues_are_no_sequence() {
     let model = text(include_str!("../fixtures/own-flow/signup-final.crash"));
     let card = view(&model).verdict;
-    let lines: Vec<&str> = card.promise_lines.iter().map(|line| &*line.text).collect();
-    assert_eq!(lines, ["2 changes of users (allowed)", "2 calls to SendGrid (allowed)"]);
+    let lines: Vec<&str> = card.effects.iter().map(|line| &*line.text).collect();
+    assert_eq!(
+        lines[..2],
+        ["2 changes of users (allowed)", "2 calls to SendGrid (allowed)"]
+    );
     let chain: String = card.chain.iter().map(|link| &*link.text).collect();
     assert!(chain.contains("Billing") && !chain.contains("Mailer"), "{chain}");
 }

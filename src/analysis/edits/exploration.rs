@@ -3,13 +3,12 @@
 //! It begins with all combinations of edits. If none of them holds, it goes on with those that edit one service, since a design with
 //! several flaws has more combinations than can be tried. Other values of the numbers come last.
 
-use super::RULES_MAX;
 use super::candidate::Proposal;
 use super::editable::Editable;
 use super::service_cure::edited_service;
 use super::swept::Swept;
 use super::table::{ALL_EDITS, Edit, EditRole, exactly_once_at};
-use super::{settings, vetoes};
+use super::{RULES_MAX, read, settings, vetoes};
 use crate::model::program::FindingKind;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -34,6 +33,8 @@ const OPPOSITES: [&[&str]; 4] = [
 #[derive(Default)]
 pub(super) struct Exploration {
     open: Vec<Proposal>,
+    /// A choice that has got the key which it lacked. It is tried next.
+    completed_choice: Option<Proposal>,
     seen: BTreeSet<String>,
     /// The texts that do not count against [`TEXTS_MAX`].
     earlier_texts: usize,
@@ -46,6 +47,9 @@ pub(super) struct Exploration {
 impl Exploration {
     /// Returns the next text: the smallest of the edits if `with_edits`, and after those the numbers.
     pub fn next(&mut self, original: &Swept, with_edits: bool) -> Option<Proposal> {
+        if let Some(proposal) = self.completed_choice.take() {
+            return Some(proposal);
+        }
         if let Some(proposal) = with_edits.then(|| self.smallest()).flatten() {
             return Some(proposal);
         }
@@ -129,7 +133,7 @@ impl Exploration {
         for (index, edit) in ALL_EDITS.iter().enumerate() {
             let has_room = proposal.names().len() < RULES_MAX || proposal.edits.contains(&index);
             let cures = proposal.edits.is_empty() || edit.cures.iter().any(|kind| kinds.contains(kind));
-            if !has_room || proposal.edits.len() == EDITS_MAX || !cures || !fits(edit, design) {
+            if !has_room || proposal.edits.len() >= EDITS_MAX || !cures || !fits(edit, design) {
                 continue;
             }
             for text in vetoes::allowed_texts(edit, &editable) {
@@ -145,12 +149,40 @@ impl Exploration {
         }
     }
 
+    /// Gives an outside party an idempotency key, in a design that lacks only this to be a choice. The limits on texts and edits do not
+    /// apply: this one text is known to help.
+    pub fn complete_choice(&mut self, original: &Swept, design: &Swept, party: &str) {
+        let Some(index) = ALL_EDITS.iter().position(|edit| edit.name == "idempotency-key") else {
+            return;
+        };
+        let (proposal, scenario) = (design.proposal(), design.written());
+        let texts = vetoes::allowed_texts(&ALL_EDITS[index], &Editable::new(&proposal.text, &scenario));
+        let Some(text) = texts.into_iter().find(|text| has_key(text, party)) else {
+            return;
+        };
+        let keyed = proposal.edited(&original.candidate, index, text);
+        if keyed.names().len() > RULES_MAX {
+            return;
+        }
+        self.completed_choice = match self.open.iter().position(|known| known.text == keyed.text) {
+            Some(position) => Some(self.open.remove(position)),
+            None => self.seen.insert(keyed.text.clone()).then_some(keyed),
+        };
+    }
+
     fn add(&mut self, proposal: Proposal) {
         if !self.is_narrowed || is_for_one_service(&proposal) {
             self.seen.insert(proposal.text.clone());
             self.open.push(proposal);
         }
     }
+}
+
+fn has_key(text: &str, party: &str) -> bool {
+    read(text).is_some_and(|scenario| {
+        let mut records = scenario.program.outsides.iter().map(|outside| &outside.record);
+        records.any(|record| &*record.name == party && !record.uniques.is_empty())
+    })
 }
 
 /// A single edit counts, too: a new receiver belongs to no service.

@@ -102,6 +102,9 @@ impl Findings {
                 .push(Shortlisted::Edited(OfferSlot::InternalRepair, Rc::clone(&design)));
         }
         exploration.continue_from(&self.original, &design, &self.tried);
+        if let Some(party) = shortlist::party_to_get_key(&design) {
+            exploration.complete_choice(&self.original, &design, party);
+        }
         self.tried.push(design);
     }
 

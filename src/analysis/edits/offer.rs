@@ -70,6 +70,8 @@ pub struct Offer {
     /// Of a partial fix.
     pub(super) partial_result: Option<PartialResult>,
     pub(super) services: EditedServices,
+    /// The outside parties and queues whose promises a choice weakens.
+    pub(super) weakened: Vec<String>,
     pub(super) setting: Option<ChangedSetting>,
     pub(super) slow_lock: Option<SlowLock>,
     /// The field that a new inbox takes for the id, if the message has none.
@@ -171,18 +173,32 @@ impl Offer {
         }
     }
 
-    /// "Add an outbox, perhaps twice": unlike the name of a choice, it has all edits.
+    /// "Add an outbox, perhaps twice at mailer": unlike the name of a choice, it has all edits.
     pub(crate) fn heading(&self, language: Language) -> String {
         if self.sibling.is_some() || self.setting.is_some() {
             return self.name(language);
         }
-        let mut parts: Vec<String> = self
-            .edits
-            .iter()
-            .map(|edit| self.services.heading(edit, language))
-            .collect();
-        parts.rotate_left(usize::from(self.kind == OfferKind::Choice));
+        let edits = self.edits_of_design().iter();
+        let mut parts = Vec::from_iter(edits.map(|edit| self.services.heading(edit, language)));
+        if let Some((choice, parties)) = self.weaker_promise(language) {
+            let choice = texts::repair_rule(language, choice);
+            parts.push(texts::offer_choice_at(language, &choice, &parties));
+        }
         capitalised(&parts.join(", "))
+    }
+
+    /// Its edits without the weaker promise of a choice.
+    fn edits_of_design(&self) -> &[&'static str] {
+        &self.edits[usize::from(self.kind == OfferKind::Choice)..]
+    }
+
+    /// The name of a choice, and the parties that it is about: "mailer and sms".
+    fn weaker_promise(&self, language: Language) -> Option<(&'static str, String)> {
+        let parties = match self.weakened.split_last()? {
+            (only, []) => only.clone(),
+            (last, others) => texts::list_and(language, &others.join(", "), last),
+        };
+        Some((self.edits.first().copied()?, parties))
     }
 
     /// The worst verdict with the faults of the text, other timing or a second item.
@@ -214,13 +230,12 @@ impl Offer {
         if let Some(setting) = &self.setting {
             return texts::offer_setting(language, &setting.label.get(language), &setting.value.get(language));
         }
-        let mut clauses: Vec<String> = self
-            .edits
-            .iter()
-            .map(|edit| self.services.clause(edit, language))
-            .collect();
+        let edits = self.edits_of_design().iter();
+        let mut clauses = Vec::from_iter(edits.map(|edit| self.services.clause(edit, language)));
         // The weaker promise follows from the changes.
-        clauses.rotate_left(usize::from(self.kind == OfferKind::Choice));
+        if let Some((choice, parties)) = self.weaker_promise(language) {
+            clauses.push(texts::edit_clause(language, &parties, choice));
+        }
         let sentence = clauses.join("; ") + ".";
         match self.services.begins(&sentence) {
             true => sentence,

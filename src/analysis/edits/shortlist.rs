@@ -293,9 +293,29 @@ pub(super) fn is_useful_beside_repair(original: &Swept, design: &Swept) -> bool 
     !design.proposal().has(EditRole::Assumption) && answers_written_failure(original, design)
 }
 
+/// True if a weaker promise makes the design hold, and hides nothing that a key or an inbox would cure.
+fn is_choice(design: &Swept, weaker: Weaker) -> bool {
+    holds_if_weakened(design, weaker) && !weakens_more_than_needed(design)
+}
+
+/// A party that takes no key leaves only the choice. That must not also accept the failure of a party which has a cure.
+fn weakens_more_than_needed(design: &Swept) -> bool {
+    let has_no_cure =
+        |promise: &usize| exactly_once_at(design.scenario(), *promise).is_some_and(|party| takes_no_key(party));
+    design.broken.iter().any(has_no_cure) && !design.broken.iter().all(has_no_cure)
+}
+
+/// An outside party that must get a key before the design is the choice "perhaps twice".
+pub(super) fn party_to_get_key(design: &Swept) -> Option<&Name> {
+    if !weakens_more_than_needed(design) || !holds_if_weakened(design, Weaker::AtLeastOne) {
+        return None;
+    }
+    weakened_parties(design).find(|party| !takes_no_key(party))
+}
+
 /// True if the design works without faults, and fails only in the way that the weaker promise accepts at an outside party. As it is,
 /// it may also send twice to a queue whose receiver is not part of the text.
-fn is_choice(design: &Swept, weaker: Weaker) -> bool {
+fn holds_if_weakened(design: &Swept, weaker: Weaker) -> bool {
     let may_repeat = weaker == Weaker::AtLeastOne && design.proposal().edits.is_empty();
     let is_elsewhere = |promise: &usize| {
         exactly_once_at(design.scenario(), *promise).is_some()
@@ -310,13 +330,14 @@ fn is_choice(design: &Swept, weaker: Weaker) -> bool {
         && design.broken.iter().all(is_elsewhere)
 }
 
-/// The outside party at which a choice weakens the promise. Prefers a party that accepts no idempotency key.
+/// The first outside party at which a choice weakens the promise. Either all of them take a key, or none does.
 pub(super) fn party_of_choice(design: &Swept) -> Option<Name> {
-    let parties = design
-        .broken
-        .iter()
-        .filter_map(|promise| exactly_once_at(design.scenario(), *promise));
-    parties.min_by_key(|party| !takes_no_key(party)).cloned()
+    weakened_parties(design).next().cloned()
+}
+
+fn weakened_parties(design: &Swept) -> impl Iterator<Item = &Name> {
+    let promises = design.broken.iter();
+    promises.filter_map(|promise| exactly_once_at(design.scenario(), *promise))
 }
 
 /// The variants of a text that are known to hold at every crash point, those with the same task first.

@@ -1,5 +1,6 @@
 //! The offers of *Fix it* and `repair`. The expected results are model-labelled.
 
+mod choices;
 mod costs;
 mod cures;
 mod doubted;

@@ -43,6 +43,7 @@ impl Findings {
             kind_in_copy: None,
             partial_result: None,
             services: EditedServices::default(),
+            weakened: Vec::new(),
             slow_lock: None,
             borrowed_id: None,
             relayed_call: None,
@@ -149,6 +150,7 @@ impl Findings {
             OfferSlot::PartialFix => OfferKind::Step,
             OfferSlot::Choice(weaker) => {
                 offer.edits.insert(0, weaker.name());
+                offer.weakened = broken_effects(design);
                 OfferKind::Choice
             }
             _ => OfferKind::Repair,
@@ -201,6 +203,17 @@ impl Findings {
         offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer
     }
+}
+
+/// The outside parties and queues whose promises a design breaks, each once.
+fn broken_effects(design: &Swept) -> Vec<String> {
+    let (scenario, mut names) = (design.scenario(), Vec::new());
+    for promise in &design.broken {
+        let effect = scenario.promises[*promise].relations().pop();
+        let name = effect.map(|effect| scenario.program.short_relation_name(effect).to_owned());
+        names.extend(name.filter(|name| !names.contains(name)));
+    }
+    names
 }
 
 /// An outside party that only new services call.
