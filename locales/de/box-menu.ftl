@@ -38,6 +38,8 @@ menu-addition = { $kind ->
 }
 menu-about-copy = Publish-Subscribe: Jeder Service bekommt jede Nachricht.
 menu-about-instance = Punkt-zu-Punkt: Jede Nachricht geht an eine der Instanzen.
+menu-about-promise = Sein Versprechen ersetzt das der Queue.
+menu-replaced-promise = Das Versprechen zu { $queue } wurde durch eines zu den Zeilen von { $service } ersetzt.
 menu-no-additions = { $kind ->
     [queue] Hier lässt sich nichts ergänzen: Schon ohne Absturz bekäme ein neuer Consumer nicht jede Nachricht genau einmal.
    *[other] Hier lässt sich nichts ergänzen: Schon ohne Absturz liefe ein neuer Schritt nicht genau einmal je Zeile oder Nachricht.
@@ -56,6 +58,7 @@ menu-name-spelling = { $kind ->
 menu-takes-key = Mit dem Namen { $name } gilt es als Anbieter und kann einen Idempotenzschlüssel bekommen.
 menu-takes-no-key = Mit dem Namen { $name } gilt es als Nachricht an Menschen; ein Idempotenzschlüssel wird dafür nicht angeboten.
 menu-needed-by = { $name } bleibt, weil { $other } es braucht. Entferne oder ändere zuerst { $other }.
+menu-needed-in-line = { $name } bleibt, weil { $other } es in Zeile { $line } braucht. Ändere zuerst diese Zeile.
 menu-last-service = Ein System braucht mindestens einen Service.
 no-point-in-service = { $service } macht hier keinen Schritt, an dem diese Störung eintreten könnte.
 

@@ -41,6 +41,9 @@ menu-addition = { $kind ->
 }
 menu-about-copy = Publish-subscribe: each service gets every message.
 menu-about-instance = Point-to-point: one of the instances gets each message.
+menu-about-promise = Its promise replaces that of the queue.
+# Arguments: $queue, $service
+menu-replaced-promise = The promise about { $queue } is replaced by one about the rows of { $service }.
 menu-no-additions = { $kind ->
     [queue] Nothing can be added here: even without a crash, a new consumer would not get each message exactly once.
    *[other] Nothing can be added here: even without a crash, a new step would not run exactly once for each row or message.
@@ -60,6 +63,8 @@ menu-takes-key = With the name { $name } it counts as a provider, so it can take
 menu-takes-no-key = With the name { $name } it counts as a message to people, so it is offered no idempotency key.
 # Arguments: $name, $other
 menu-needed-by = { $name } stays, because { $other } needs it. Remove or change { $other } first.
+# Arguments: $name, $other, $line
+menu-needed-in-line = { $name } stays, because { $other } needs it in line { $line }. Change that line first.
 menu-last-service = A system needs at least one service.
 no-point-in-service = { $service } takes no step here at which this fault could strike.
 

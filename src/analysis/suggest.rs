@@ -11,10 +11,13 @@ mod candidates;
 mod catching;
 mod correction;
 mod deciding;
+mod field;
 mod flow;
+mod form;
 mod key;
 mod observed;
 mod pairing;
+mod promised;
 mod state;
 mod sums;
 mod trial;
@@ -50,7 +53,7 @@ pub struct Suggestion {
 /// repeated calls, and for each promise that leaves the end open.
 pub fn suggestions(scenario: &Scenario, notes: &[Note]) -> Vec<Suggestion> {
     let (world, _) = end_of(&scenario.program, &[], UNDISTURBED_EVENTS);
-    let flow = Flow::of(&scenario.program, &world);
+    let flow = Flow::of(scenario, &world);
     let mut mentioned = mentioned(scenario);
     mentioned.extend(
         scenario

@@ -14,6 +14,7 @@ mod promises;
 mod public_reports;
 mod search;
 mod stuck_or_blocked;
+mod suggested_keys;
 mod suggestions;
 mod switches;
 pub(crate) mod verdict;

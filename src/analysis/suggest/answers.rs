@@ -80,7 +80,7 @@ fn forbidding_promise(doubt: &Doubt) -> Option<ForbiddingPromise> {
     let trace = run(program, &faults, UNDISTURBED_EVENTS);
     let usual = trace.last.clone();
     let (undisturbed, _) = end_of(program, &[], UNDISTURBED_EVENTS);
-    let (flow, sound) = (Flow::of(program, &usual), sound_ends(&scenario, trace));
+    let (flow, sound) = (Flow::of(&scenario, &usual), sound_ends(&scenario, trace));
 
     let mut fallback = None;
     for candidate in doubt

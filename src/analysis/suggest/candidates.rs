@@ -9,7 +9,7 @@ use crate::analysis::search::{Change, Difference};
 use crate::analysis::verdict::label::quoted;
 use crate::base::fact::INITIAL;
 use crate::base::texts::{self, Language};
-use crate::base::value::{Row, Value};
+use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::World;
 use crate::model::expression::Expr;
 use crate::model::program::{EFFECT, Program, Relation};
@@ -42,10 +42,7 @@ pub(super) fn candidates(
     for cause in flow.relations().filter(|cause| cause != relation) {
         let keys = flow.observed(*relation).zip(flow.observed(cause));
         let keys = keys.map(|(effects, causes)| PairingKey::between(effects, causes));
-        let fitting = keys
-            .into_iter()
-            .flatten()
-            .find(|(quality, _)| quality.has_fitting_names);
+        let fitting = keys.into_iter().flatten().find(|(quality, _)| quality.is_convincing());
         let matching = fitting.and_then(|(_, key)| expr_text(&key.condition(EFFECT)));
         let causes = program.relation_name(cause);
         kinds.extend(matching.map(|matching| format!("one {effects} for each {causes} matching {matching}")));
@@ -61,7 +58,7 @@ pub(super) fn candidates(
     if let Change::Value { usual, column, .. } = change
         && is_table
     {
-        kinds.extend(agreements(program, end, *relation, usual, *column));
+        kinds.extend(agreements(program, end, flow, (*relation, usual), *column));
         kinds.extend(sums(flow, *relation, usual, *column));
         kinds.extend(balances(program, end, *relation, usual, *column).unwrap_or_default());
         kinds.push(limit_of_updates(program, end, *relation));
@@ -124,16 +121,22 @@ fn of_value(program: &Program, relation: Relation, (usual, found): (&Row, &Row),
 }
 
 /// The column has the value of the last message or row about its key, whichever inputs come.
-fn agreements(program: &Program, end: &World, table: Relation, row: &Row, column: usize) -> Vec<String> {
+fn agreements(
+    program: &Program,
+    end: &World,
+    flow: &Flow,
+    (table, row): (Relation, &Row),
+    column: usize,
+) -> Vec<String> {
     let (place, names) = (program.relation_name(table), row.names());
+    let origins = |relation, column: &Name| flow.assignments.origins(program, relation, column, &[]);
     let agreement = |source: Relation| {
         end.facts(source).iter().find_map(|fact| {
             let field = |column: usize| {
-                fact.row
-                    .fields()
-                    .filter(|(_, value)| **value == row.values()[column])
-                    .last()
-                    .map(|(name, _)| name)
+                let equal = fact.row.fields().filter(|(_, value)| **value == row.values()[column]);
+                let link = |name: &Name| origins(table, &names[column]).link(&origins(source, name));
+                let linked = equal.filter_map(|(name, _)| Some((link(name)?, name)));
+                linked.max_by_key(|(link, _)| *link).map(|(_, name)| name)
             };
             let (key, value, source) = (field(0)?, field(column)?, program.relation_name(source));
             Some(format!(

@@ -112,7 +112,7 @@ fn catching(ends: &Ends, scenario: &Scenario, guesses: impl FnOnce() -> Vec<Sugg
             found.push(guess);
         }
     }
-    let flow = Flow::of(&scenario.program, &ends.ends[0].0);
+    let flow = Flow::of(scenario, &ends.ends[0].0);
     for _ in 0..RELATIONS_MAX {
         let Some((world, differences)) = open.pop() else { break };
         let candidates = differences

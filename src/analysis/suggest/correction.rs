@@ -50,7 +50,7 @@ pub fn broken_without_fault(text: &str) -> Vec<BrokenPromise> {
         }
     }
     broken.sort_shared();
-    let flow = Flow::of(&scenario.program, &world);
+    let flow = Flow::of(&scenario, &world);
     let is_kept = |promise: usize, line: &str| {
         let changed = parse(&replaced(text, scenario.promises[promise].line, line));
         changed.is_ok_and(|changed| {

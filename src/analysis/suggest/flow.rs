@@ -9,7 +9,8 @@ use crate::base::sorting::{Inserting, SharedSort};
 use crate::base::value::{Name, Value};
 use crate::engine::simulation::World;
 use crate::model::expression::{Expr, Operator};
-use crate::model::program::{OWN, Program, Relation};
+use crate::model::program::value_flow::Assignments;
+use crate::model::program::{OWN, Relation, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Everything that was written in the run, by relation.
@@ -18,19 +19,23 @@ pub(super) struct Flow {
     /// Queues that get the dead letters of others: what is moved there had no effect.
     dead_letter_queues: BTreeSet<Relation>,
     pub blocks: Blocks,
+    pub assignments: Assignments,
 }
 
 impl Flow {
-    pub fn of(program: &Program, world: &World) -> Flow {
+    pub fn of(scenario: &Scenario, world: &World) -> Flow {
+        let program = &scenario.program;
+        let assignments = Assignments::of(program);
         let relations = program
             .relations()
-            .map(|relation| (relation, observe(program, world, relation)));
+            .map(|relation| (relation, observe(scenario, &assignments, world, relation)));
         let queues = (0..).zip(&program.queues).map(|(queue, _)| queue);
         let dead_letter_queues = queues.filter(|queue| program.sources_of_dead_letters(*queue).next().is_some());
         Flow {
             dead_letter_queues: dead_letter_queues.map(Relation::Queue).inserted(),
             relations: relations.filter(|(_, observed)| !observed.rows.is_empty()).inserted(),
             blocks: Blocks::of(program),
+            assignments,
         }
     }
 
@@ -75,7 +80,7 @@ impl Flow {
                 causes
                     .rows
                     .iter()
-                    .any(|cause| cause.made.is_none() && key.matches(&effect.row, &cause.row))
+                    .any(|cause| cause.made.is_none() && key.matches(effect, cause))
             });
             let is_earlier = match (causes.first(), effects.first()) {
                 _ if is_of_initial_row => true,
@@ -142,7 +147,7 @@ impl Flow {
     /// about something else, because otherwise they are lost.
     pub fn cause_filter(&self, effect: Relation, cause: Relation, key: &PairingKey) -> Option<Expr> {
         let (effects, causes) = (self.relations.get(&effect)?, self.relations.get(&cause)?);
-        let has_effect = |cause: &&ObservedRow| effects.rows.iter().any(|effect| key.matches(&effect.row, &cause.row));
+        let has_effect = |cause: &&ObservedRow| effects.rows.iter().any(|effect| key.matches(effect, cause));
         let (with, without): (Vec<&ObservedRow>, Vec<&ObservedRow>) = causes.rows.iter().partition(has_effect);
         let has_other = |cause_row: &&ObservedRow| {
             let others = self
@@ -153,14 +158,14 @@ impl Flow {
             later.any(|(_, others)| {
                 let keys = PairingKey::between(others, causes);
                 let best = keys.first().filter(|(quality, _)| quality.effects >= MOST);
-                best.is_some_and(|(_, key)| others.rows.iter().any(|other| key.matches(&other.row, &cause_row.row)))
+                best.is_some_and(|(_, key)| others.rows.iter().any(|other| key.matches(other, cause_row)))
             })
         };
         if with.is_empty() || without.is_empty() || !without.iter().all(has_other) {
             return None;
         }
         let first = with.first()?;
-        let columns = causes.columns(&first.row).filter(|column| !causes.is_key(column));
+        let columns = first.row.names().iter().filter(|column| !causes.is_key(column));
         columns
             .filter_map(|column| match first.row.get(column) {
                 Some(Value::Text(text)) => Some((column, text)),
@@ -178,7 +183,7 @@ impl Flow {
         let (Some(effects), Some(causes)) = (self.relations.get(&effect), self.relations.get(&cause)) else {
             return false;
         };
-        let has_effect = |cause: &ObservedRow| effects.rows.iter().any(|effect| key.matches(&effect.row, &cause.row));
+        let has_effect = |cause: &ObservedRow| effects.rows.iter().any(|effect| key.matches(effect, cause));
         let (mut new, mut initial) = (causes.later(), causes.rows.iter().filter(|row| row.made.is_none()));
         initial.clone().next().is_some() && !initial.any(has_effect) && new.any(has_effect)
     }

@@ -1,237 +1,148 @@
-//! The key that connects effects with their causes: equal values, perhaps with a text before one of them.
+//! The keys that pair effects with their causes.
+//!
+//! Two fields belong together if one value flows into both, or if a promise of the text pairs them. The run only shows the form in which
+//! they have that value. `quality` chooses among such keys.
 
-use super::observed::{Observed, ObservedRow};
-use super::written::{binary, column, text_value};
+mod quality;
+
+use super::field::Field;
+use super::form::KeyForm;
+use super::observed::{Observed, ObservedField, ObservedRow};
+use super::written::column;
 use crate::analysis::verdict::join::all_of;
 use crate::base::sorting::SharedSort;
-use crate::base::value::{Name, Row, Value};
-use crate::model::expression::{Expr, Operator, Slot};
+use crate::base::value::{Name, Value};
+use crate::model::expression::{Expr, Slot};
 use crate::model::program::CAUSE;
+use crate::model::program::value_flow::Link;
 
-/// Rows of each side that are compared at most.
-const COMPARED_MAX: usize = 40;
+pub(super) use quality::KeyQuality;
 
-/// The columns that an effect and its cause have in common. Never empty.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The fields that an effect and its cause have in common: one or two.
+#[derive(Clone, Debug)]
 pub(super) struct PairingKey(Vec<KeyPart>);
 
-/// A column of the effect that has the value of a column of the cause.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct KeyPart {
-    effect: Name,
-    cause: Name,
-    form: KeyForm,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum KeyForm {
-    Equal,
-    /// The effect has this text before the cause's value: `'evt-' || cause.id`.
-    BeforeCause(String),
-    /// The cause has this text before the effect's value.
-    BeforeEffect(String),
+/// A field of the effect that has the value of a field of the cause.
+#[derive(Clone, Debug)]
+pub(super) struct KeyPart {
+    pub effect: Field,
+    pub cause: Field,
+    pub form: KeyForm,
+    /// `None` if only a promise pairs the two.
+    link: Option<Link>,
 }
 
 impl PairingKey {
+    /// Returns the keys that pair the effects with the causes, the best first.
+    pub fn between(effects: &Observed, causes: &Observed) -> Vec<(KeyQuality, PairingKey)> {
+        let fields = effects.fields.iter();
+        let parts = Vec::from_iter(fields.flat_map(|field| KeyPart::all_of(field, effects, causes)));
+        let singles = parts.iter().map(|part| PairingKey(vec![part.clone()]));
+        let keys = singles.chain(keys_of_two(&parts));
+        let mut rated = Vec::from_iter(keys.map(|key| (KeyQuality::of(&key, effects, causes), key)));
+        rated.sort_shared_by(|(one, _), (other, _)| other.cmp(one));
+        rated
+    }
+
     /// Returns the condition; `effect` is the row that has the effect's columns.
     pub fn condition(&self, effect: Slot) -> Expr {
         all_of(self.0.iter().map(|part| part.condition(effect))).unwrap_or(Expr::Literal(Value::Bool(true)))
     }
 
-    pub fn matches(&self, effect: &Row, cause: &Row) -> bool {
-        self.0.iter().all(|part| part.matches(effect, cause))
+    pub fn matches(&self, effect: &ObservedRow, cause: &ObservedRow) -> bool {
+        let has_form =
+            |part: &KeyPart| form_in((effect, &part.effect), (cause, &part.cause)).as_ref() == Some(&part.form);
+        self.0.iter().all(has_form)
     }
 
     /// The first column of the effect.
     pub fn effect(&self) -> &Name {
-        &self.0[0].effect
+        &self.0[0].effect.column
     }
 
     /// The first column of the cause.
     pub fn cause(&self) -> &Name {
-        &self.0[0].cause
+        &self.0[0].cause.column
     }
 
-    /// `None` for a key of several columns.
-    pub fn only_form(&self) -> Option<&KeyForm> {
+    /// `None` for a key of two fields.
+    pub fn only_part(&self) -> Option<&KeyPart> {
         let [part] = &self.0[..] else { return None };
-        Some(&part.form)
+        Some(part)
     }
 
-    /// True if each side has the same columns.
+    /// True if each side has the same fields.
     pub fn is_own(&self) -> bool {
-        self.0
-            .iter()
-            .all(|part| part.effect == part.cause && part.form == KeyForm::Equal)
+        let is_own = |part: &KeyPart| part.effect == part.cause && part.form == KeyForm::Equal;
+        self.0.iter().all(is_own)
     }
+}
 
-    /// Returns the keys that connect the effects with the causes, the best first.
-    pub fn between(effects: &Observed, causes: &Observed) -> Vec<(KeyQuality, PairingKey)> {
-        let (effects_seen, causes_seen) = (first_rows(effects), first_rows(causes));
-        let mut parts: Vec<KeyPart> = Vec::new();
-        for effect in effects_seen {
-            for cause in causes_seen {
-                for effect_column in effects
-                    .columns(&effect.row)
-                    .filter(|column| !effects.is_numbered(column))
-                {
-                    for cause_column in causes.columns(&cause.row) {
-                        let values = effect.row.get(effect_column).zip(cause.row.get(cause_column));
-                        let Some(form) = values.and_then(|(effect, cause)| form(effect, cause)) else {
-                            continue;
-                        };
-                        let part = KeyPart {
-                            effect: effect_column.clone(),
-                            cause: cause_column.clone(),
-                            form,
-                        };
-                        if !parts.contains(&part) {
-                            parts.push(part);
-                        }
-                    }
-                }
+/// Two fields, such as `account` and `seq`, can be one key.
+fn keys_of_two(parts: &[KeyPart]) -> Vec<PairingKey> {
+    let equal = Vec::from_iter(parts.iter().filter(|part| part.form == KeyForm::Equal));
+    let mut keys = Vec::new();
+    for (index, one) in equal.iter().enumerate() {
+        for other in &equal[index + 1..] {
+            if one.effect != other.effect && one.cause != other.cause {
+                keys.push(PairingKey(vec![KeyPart::clone(one), KeyPart::clone(other)]));
             }
         }
-        // Two columns that are both called the same, as `account` and `seq`, can be one key.
-        let named: Vec<&KeyPart> = parts.iter().filter(|part| part.form == KeyForm::Equal).collect();
-        let pairs = named.iter().enumerate().flat_map(|(index, one)| {
-            let others = named[index + 1..].iter();
-            let others = others.filter(|other| other.effect != one.effect && other.cause != one.cause);
-            others.map(|other| PairingKey(vec![KeyPart::clone(one), KeyPart::clone(other)]))
-        });
-        let singles = parts.iter().map(|part| PairingKey(vec![part.clone()]));
-        let rated = singles.chain(pairs).map(|key| (key.quality(effects, causes), key));
-        let mut rated: Vec<(KeyQuality, PairingKey)> = rated.collect();
-        rated.sort_shared_by(|(one, _), (other, _)| other.cmp(one));
-        rated
     }
-
-    fn quality(&self, effects: &Observed, causes: &Observed) -> KeyQuality {
-        let (effects_seen, causes_seen) = (first_rows(effects), first_rows(causes));
-        let partners = |effect: &Row| {
-            causes_seen
-                .iter()
-                .filter(|cause| self.matches(effect, &cause.row))
-                .count()
-        };
-        let counts: Vec<usize> = effects_seen.iter().map(|effect| partners(&effect.row)).collect();
-        let has_effect = |cause: &Row| effects_seen.iter().any(|effect| self.matches(&effect.row, cause));
-        let matched = counts.iter().filter(|count| **count > 0).count();
-        let reached = causes_seen.iter().filter(|cause| has_effect(&cause.row)).count();
-        KeyQuality {
-            effects: percent(matched, effects_seen.len()),
-            is_plausible: self.0.iter().all(|part| part.is_plausible()),
-            unique: percent(counts.iter().filter(|count| **count == 1).count(), matched),
-            causes: percent(reached, causes_seen.len()),
-            is_single: self.0.len() == 1,
-            names: self.0.iter().map(|part| part.names(effects, causes)).sum(),
-            is_equal: self.0.iter().all(|part| part.form == KeyForm::Equal),
-            has_fitting_names: self.0.iter().all(|part| part.has_fitting_names(effects, causes)),
-        }
-    }
+    keys
 }
 
 impl KeyPart {
-    fn condition(&self, effect: Slot) -> Expr {
-        let (effect, cause) = (column(effect, &self.effect), column(CAUSE, &self.cause));
-        let behind = |text: &str, value| binary(Operator::Concatenate, text_value(text), value);
-        match &self.form {
-            KeyForm::Equal => binary(Operator::Equal, effect, cause),
-            KeyForm::BeforeCause(text) => binary(Operator::Equal, effect, behind(text, cause)),
-            KeyForm::BeforeEffect(text) => binary(Operator::Equal, behind(text, effect), cause),
-        }
-    }
+    /// Returns the parts that pair one field of the effects with a field of the causes.
+    fn all_of(effect: &ObservedField, effects: &Observed, causes: &Observed) -> Vec<KeyPart> {
+        let link = |cause: &ObservedField| effect.origins.link(&cause.origins);
+        // A quantity of 1 that comes from the order's `quantity` is not its `id`, even if the text has a 1 for that, too.
+        let is_copied = causes.fields.iter().any(|cause| link(cause) == Some(Link::OneValue));
+        let may_be_written_twice = !is_copied && !effects.is_numbered(&effect.field.column);
 
-    fn matches(&self, effect: &Row, cause: &Row) -> bool {
-        let values = effect.get(&self.effect).zip(cause.get(&self.cause));
-        values.and_then(|(effect, cause)| form(effect, cause)).as_ref() == Some(&self.form)
-    }
-
-    /// `M1` and a sequence number 1 have nothing to do with each other; `evt-1001` and 1001 have.
-    fn is_plausible(&self) -> bool {
-        match &self.form {
-            KeyForm::Equal => true,
-            KeyForm::BeforeCause(text) | KeyForm::BeforeEffect(text) => {
-                text.chars().next_back().is_none_or(|last| !last.is_alphanumeric())
+        let mut parts = Vec::new();
+        for cause in &causes.fields {
+            let mut promised_keys = effects.promised_keys_with(causes);
+            let is_promised = promised_keys.any(|key| key.has(&effect.field, &cause.field));
+            let link = link(cause).filter(|link| *link == Link::OneValue || may_be_written_twice);
+            if link.is_none() && !is_promised {
+                continue;
+            }
+            for form in forms_in_run((effects, &effect.field), (causes, &cause.field)) {
+                if is_promised || link == Some(Link::OneValue) || form.is_whole_word() {
+                    parts.push(KeyPart {
+                        effect: effect.field.clone(),
+                        cause: cause.field.clone(),
+                        form,
+                        link,
+                    });
+                }
             }
         }
+        parts
     }
 
-    /// Both columns have the same name, or both identify something: `order_id` is no `total`.
-    fn has_fitting_names(&self, effects: &Observed, causes: &Observed) -> bool {
-        let identifies = |column: &Name, side: &Observed, other: &Observed| {
-            column.to_lowercase().ends_with("id") || side.is_key(column) || other.is_named_by(column)
-        };
-        self.effect == self.cause
-            || identifies(&self.effect, effects, causes) && identifies(&self.cause, causes, effects)
-    }
-
-    /// Rates the columns' names: `order_id` is the `id` of `orders`.
-    fn names(&self, effects: &Observed, causes: &Observed) -> u32 {
-        let is_same = self.effect == self.cause;
-        let is_named_after = causes.is_named_by(&self.effect);
-        // A serial number is 1 by chance, so `wallet` is the cause's `wallet`, and not its `id`.
-        let has_namesake = |row: &ObservedRow| !is_same && row.row.get(&self.effect).is_some();
-        let is_chance = causes.is_numbered(&self.cause) && causes.rows.first().is_some_and(has_namesake);
-        u32::from(is_same)
-            + 2 * u32::from(is_named_after)
-            + 2 * u32::from(causes.is_key(&self.cause) && !is_chance)
-            + u32::from(effects.is_key(&self.effect) && is_same)
+    fn condition(&self, effect_row: Slot) -> Expr {
+        let value = |field: &Field, row| field.within(column(row, &field.column));
+        let (effect, cause) = (value(&self.effect, effect_row), value(&self.cause, CAUSE));
+        self.form.condition(effect, cause)
     }
 }
 
-/// Quality of a key, by decreasing importance.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct KeyQuality {
-    /// Effects that have a cause, in percent.
-    pub effects: usize,
-    is_plausible: bool,
-    /// Share of these effects with only one cause, in percent.
-    pub unique: usize,
-    /// Causes that have an effect, in percent.
-    pub causes: usize,
-    is_single: bool,
-    names: u32,
-    is_equal: bool,
-    pub has_fitting_names: bool,
-}
-
-impl KeyQuality {
-    /// True if each effect has a cause, and the values do not agree by chance.
-    pub fn is_sure(self) -> bool {
-        self.effects == 100 && self.is_plausible && self.has_fitting_names
-    }
-}
-
-fn first_rows(observed: &Observed) -> &[ObservedRow] {
-    &observed.rows[..observed.rows.len().min(COMPARED_MAX)]
-}
-
-fn percent(part: usize, all: usize) -> usize {
-    (100 * part).checked_div(all).unwrap_or(0)
-}
-
-/// Returns how two values are related, if they can be parts of a key.
-fn form(effect: &Value, cause: &Value) -> Option<KeyForm> {
-    match (effect, cause) {
-        (Value::Int(one), Value::Int(other)) => (one == other).then_some(KeyForm::Equal),
-        (Value::Text(one), Value::Text(other)) if one == other => (!one.is_empty()).then_some(KeyForm::Equal),
-        (Value::Text(effect), Value::Int(cause)) => before(effect, &cause.to_string()).map(KeyForm::BeforeCause),
-        (Value::Int(effect), Value::Text(cause)) => before(cause, &effect.to_string()).map(KeyForm::BeforeEffect),
-        (Value::Text(effect), Value::Text(cause)) => {
-            let reverse = || before(cause, effect).map(KeyForm::BeforeEffect);
-            before(effect, cause).map(KeyForm::BeforeCause).or_else(reverse)
+/// The forms in which any effect has the value of any cause, each once.
+fn forms_in_run((effects, effect): (&Observed, &Field), (causes, cause): (&Observed, &Field)) -> Vec<KeyForm> {
+    let mut forms = Vec::new();
+    for effect_row in effects.compared_rows() {
+        for cause_row in causes.compared_rows() {
+            forms.extend(form_in((effect_row, effect), (cause_row, cause)).filter(|form| !forms.contains(form)));
         }
-        _ => None,
     }
+    forms
 }
 
-/// Returns the text before a value at the end of another. The value must not begin within a word or number.
-fn before(whole: &str, end: &str) -> Option<String> {
-    let before = whole.strip_suffix(end).filter(|_| !end.is_empty())?;
-    let is_within = |one: char, other: char| {
-        one.is_ascii_digit() && other.is_ascii_digit() || one.is_alphabetic() && other.is_alphabetic()
-    };
-    let border = before.chars().next_back().zip(end.chars().next());
-    (!border.is_some_and(|(one, other)| is_within(one, other))).then(|| before.to_owned())
+fn form_in(
+    (effect_row, effect): (&ObservedRow, &Field),
+    (cause_row, cause): (&ObservedRow, &Field),
+) -> Option<KeyForm> {
+    KeyForm::of(effect_row.value(effect)?, cause_row.value(cause)?)
 }

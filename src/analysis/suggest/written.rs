@@ -85,6 +85,9 @@ pub(super) fn expr_text(expr: &Expr) -> Option<String> {
         })
     };
     let list = |items: &[Expr]| Some(items.iter().map(expr_text).collect::<Option<Vec<String>>>()?.join(", "));
+    if let Some((sign, json, key)) = json_field(expr) {
+        return Some(format!("{}{sign}{}", operand(json, level)?, operand(key, level + 1)?));
+    }
     Some(match expr {
         Expr::Literal(Value::Text(text)) => format!("'{}'", text.replace('\'', "''")),
         Expr::Literal(
@@ -115,6 +118,15 @@ pub(super) fn expr_text(expr: &Expr) -> Option<String> {
     })
 }
 
+/// The sign and the operands of `->` or `->>`.
+fn json_field(expr: &Expr) -> Option<(&'static str, &Expr, &Expr)> {
+    match FurtherFunction::of(expr)? {
+        (FurtherFunction::JsonPart, [json, key]) => Some(("->", json, key)),
+        (FurtherFunction::JsonText, [json, key]) => Some(("->>", json, key)),
+        _ => None,
+    }
+}
+
 const COMPARISON: u8 = 4;
 
 /// As in the grammar: a higher number binds more tightly.
@@ -124,6 +136,7 @@ fn precedence(expr: &Expr) -> u8 {
         Expr::Binary(Operator::And, ..) => 2,
         Expr::Not(_) => 3,
         Expr::Binary(Operator::Concatenate, ..) => 5,
+        _ if json_field(expr).is_some() => 5,
         Expr::Binary(Operator::Add | Operator::Subtract, ..) => 6,
         Expr::Binary(Operator::Multiply | Operator::Divide | Operator::Modulo, ..) => 7,
         Expr::Binary(..) | Expr::IsNull(_) | Expr::InList(..) => COMPARISON,

@@ -50,6 +50,8 @@ pub(super) enum MenuNote {
     TakesKey(bool),
     NotRemoved(Obstacle),
     NotAdded,
+    /// The promise of a new consumer has replaced that of the queue with this name.
+    ReplacedPromise(String),
 }
 
 impl Menu {
@@ -103,7 +105,7 @@ impl Menu {
             (MenuMessage::Close, _) | (_, None) => Vec::new(),
             (MenuMessage::ShowInProgram, Some(part)) => show_in_program(part, session),
             _ if session.is_outdated() => vec![Command::Notify(NoticeKind::ErrorsFirst)],
-            (MenuMessage::Add(number), _) => self.add(number, session),
+            (MenuMessage::Add(number), Some(part)) => self.add(part, number, session),
             (MenuMessage::Rename(name), Some(part)) => self.rename(part, name.trim(), session),
             (MenuMessage::Remove, Some(part)) => self.remove(part, session),
             (MenuMessage::Crash, Some(Part::Service(service))) => {
@@ -128,7 +130,7 @@ impl Menu {
     }
 
     /// The menu of the new part opens.
-    fn add(&mut self, number: usize, session: &Session) -> Vec<Command> {
+    fn add(&mut self, part: Part, number: usize, session: &Session) -> Vec<Command> {
         self.find_additions(session);
         let Some(addition) = self.additions.as_mut().and_then(|additions| additions.take(number)) else {
             self.note = Some(MenuNote::NotAdded);
@@ -138,6 +140,10 @@ impl Menu {
         if addition.new_part.is_some() {
             *self = self.next(addition.new_part);
             self.is_new = true;
+        }
+        if addition.replaces_promise {
+            let queue = part.name(session.loaded.program());
+            self.note = Some(MenuNote::ReplacedPromise(queue.to_owned()));
         }
         vec![Command::Edit(addition.text.into())]
     }

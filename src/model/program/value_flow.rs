@@ -1,16 +1,19 @@
 //! Data-flow analysis of a program: where each value comes from, and which values decide what a run does.
 //!
-//! The analysis ignores the order of statements, and joins all fields that have the same name. Only `uuid_order` keeps them apart.
+//! The analysis ignores the order of statements, and joins all fields that have the same name. Only `uuid_order` and `origins` keep
+//! them apart.
 
 mod clock;
 mod item_ids;
 mod mask_rules;
+mod origins;
 mod reader;
 mod uuid_order;
 
 pub(crate) use clock::poll_waits_for_time;
 pub(crate) use item_ids::ItemIds;
 pub(crate) use mask_rules::MaskRules;
+pub(crate) use origins::{Assignments, Link, Origins};
 pub(crate) use uuid_order::ordered_uuids;
 
 use super::{Program, Relation, Request, Service};
@@ -57,14 +60,16 @@ pub(crate) enum Holder {
     Numbering,
     /// The count of deliveries of the message that a variable may hold.
     DeliveriesOf(Box<Holder>),
-    /// A value that is written out. Only `item_ids` has this holder.
+    /// A value that is written out. Only `item_ids` and `origins` have this holder.
     Literal(Value),
-    /// A field of the rows, messages or JSON in another holder. Only `uuid_order` has this holder and the next two.
+    /// A field of the rows, messages or JSON in another holder. Only `uuid_order` and `origins` have this holder and the next two.
     FieldOf(Box<Holder>, Name),
     /// The messages of a queue.
     Messages(u16),
     /// The rows or the JSON that one statement or call makes, by a running number.
     Made(u32),
+    /// A text that is joined from parts, by a running number. Only `origins` has this holder.
+    Text(u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -269,6 +274,14 @@ impl Holder {
         match relation {
             Relation::Queue(_) | Relation::Dead(_) => Holder::Field(name.clone()),
             _ => Holder::Column(relation, index as u16),
+        }
+    }
+
+    /// The number of fields that lead to it: 2 for `row.payload->'id'`.
+    fn levels(&self) -> usize {
+        match self {
+            Holder::FieldOf(row, _) => 1 + row.levels(),
+            _ => 0,
         }
     }
 

@@ -2,12 +2,14 @@
 
 mod additions;
 mod menus;
+mod paired_fields;
 mod random_builder;
 mod removals;
 mod renamings;
 mod repairs;
 
 use super::*;
+use crashpoint::analysis::search::CrashSweep;
 use crashpoint::analysis::verdict::judge;
 use crashpoint::app::picker::patterns::PATTERNS;
 use crashpoint::app::saved::SavedMessage;

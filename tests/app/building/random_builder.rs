@@ -3,7 +3,6 @@
 use super::*;
 use crate::random::Random;
 use crate::random_user::setting;
-use crashpoint::analysis::search::CrashSweep;
 use crashpoint::app::switches::view::TrayContent;
 
 const STEPS_MAX: u64 = 8;
@@ -51,6 +50,7 @@ impl Builder {
             return None;
         }
         self.check_text_link_and_undo(&before);
+        crate::cards::assert_no_flaws(&self.model);
         action
     }
 
@@ -134,6 +134,7 @@ impl Builder {
     }
 }
 
+/// The topic of a second service stays when that goes, so its name stands for that of its first queue.
 fn steps_and_verdicts(text: &str) -> Vec<String> {
     let scenario = Rc::new(parse(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}")));
     let services = scenario.program.services.iter();
@@ -155,7 +156,7 @@ fn steps_and_verdicts(text: &str) -> Vec<String> {
                 .map(|swept| format!("{} {:?}", swept.point, swept.verdict)),
         );
     }
-    found
+    found.iter().map(|line| line.replace("_topic", "")).collect()
 }
 
 /// Returns the names of all steps that have changed a text.

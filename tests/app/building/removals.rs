@@ -1,4 +1,8 @@
-//! A removal takes along what only that part has used.
+//! A removal takes along what only that part has used, and changes no other part.
+
+mod each_part;
+mod facts;
+mod shared_lines;
 
 use super::*;
 
@@ -8,24 +12,33 @@ const BUILT: &str = include_str!("../../fixtures/building/built.crash");
 fn the_parts_of_a_built_system_go_in_the_opposite_order_down_to_its_beginning() {
     let mut model = shop_with_two_consumers();
     assert_eq!(remove(&mut model, "service:Billing"), "");
-    assert_eq!(&*model.session.text, BUILT, "the topic has become its last queue");
+    let with_topic = BUILT
+        .replace(
+            "  queue events\n",
+            "  queue events_warehouse\n  topic events to events_warehouse\n",
+        )
+        .replace("receive events", "receive events_warehouse");
+    assert_eq!(&*model.session.text, with_topic);
     assert_eq!(model.session.overlay, None);
 
     assert_eq!(remove(&mut model, "service:Warehouse"), "");
     assert_has_lines(
         &model,
-        "promise one bus.events for each shop.orders matching effect.order_id = cause.id\n",
+        "promise one bus.events_warehouse for each shop.orders matching effect.order_id = cause.id\n",
     );
-    assert_eq!(remove(&mut model, "queue:bus.events"), "");
+    assert_eq!(remove(&mut model, "queue:bus.events_warehouse"), "");
     assert_eq!(model.session.text, template(0).session.text);
 }
 
 #[test]
-fn the_first_of_two_consumers_leaves_the_queue_to_the_second() {
+fn the_first_of_two_consumers_leaves_the_topic_to_the_second() {
     let mut model = shop_with_two_consumers();
     assert_eq!(remove(&mut model, "service:Warehouse"), "");
-    assert_has_lines(&model, "broker bus\n  queue events\noutside");
-    assert_has_lines(&model, "service Billing on billing\n  receive events as m\n");
+    assert_has_lines(
+        &model,
+        "broker bus\n  queue events_billing\n  topic events to events_billing\noutside",
+    );
+    assert_has_lines(&model, "service Billing on billing\n  receive events_billing as m\n");
     assert_eq!(verdict(&model), Verdict::Healthy);
 }
 

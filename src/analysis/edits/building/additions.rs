@@ -60,7 +60,7 @@ impl Additions {
         let draft = self.proposals[number].drafts.first()?;
         Some(Draft {
             text: stated_results::after_edit(&self.text, &draft.text),
-            new_part: draft.new_part.clone(),
+            ..draft.clone()
         })
     }
 

@@ -3,13 +3,13 @@
 use super::draft::{AdditionKind, Draft, Proposal};
 use super::item::{Item, ItemKey};
 use super::places::places;
-use super::promises::{promises, with_head};
+use super::promises::{head, promises, with_head};
 use super::{names, topics};
 use crate::analysis::edits::declaring::{MESSAGE, NewReceiver};
 use crate::analysis::edits::editable::Editable;
 use crate::analysis::edits::switches::{self, SwitchKind};
 use crate::language::edit::insert_promise;
-use crate::language::outline::{Block, Outline, Splice, Words};
+use crate::language::outline::{Block, Outline, Splice, Word, Words};
 use crate::language::parse_if_valid;
 use crate::model::program::{Program, PromiseKind, Relation, Service, TriggerKind};
 
@@ -48,34 +48,48 @@ pub(super) fn promise_of_queue<'d>(editable: &'d Editable<'d>, queue: u16) -> Op
     })
 }
 
-/// The best key of each item that the messages of a queue name. The messages themselves are the last item.
-fn keys(editable: &Editable<'_>, queue: u16, preferred: Option<&Item>) -> Vec<ItemKey> {
-    let relation = Relation::Queue(queue);
-    let items = preferred.cloned().into_iter().chain(Item::all(editable));
-    let mut keys = Vec::new();
+/// The keys by which a new consumer can name its items, each with the expression that reads it from a message. That of the queue's promise
+/// comes first, then the best one of each item. The messages themselves are the last item.
+fn values(editable: &Editable<'_>, queue: u16) -> Vec<(String, ItemKey)> {
+    let (relation, promised) = (Relation::Queue(queue), promise_of_queue(editable, queue));
+    let of_promise = promised
+        .as_ref()
+        .and_then(|(promise, item)| promised_value(editable, promise, item));
+    let mut values = Vec::from_iter(of_promise);
+    let items = promised.map(|(_, item)| item).into_iter().chain(Item::all(editable));
     for item in items.chain(Item::each_of(editable, relation)) {
         let best = item.keys_in(editable, relation).into_iter().next();
-        keys.extend(best.filter(|key| !keys.contains(key)));
+        let value = best.map(|key| (key.value_in(MESSAGE), key));
+        values.extend(value.filter(|value| !values.contains(value)));
     }
-    keys
+    values
+}
+
+/// The `x` of a promise with `matching x = cause.id`. It may be any expression, such as `split_part(effect.body, ':', 2)`.
+fn promised_value(editable: &Editable<'_>, promise: &Block<'_>, item: &Item) -> Option<(String, ItemKey)> {
+    let words = head(promise);
+    let sides = Vec::from_iter(words.behind("matching")?.split(|word| word.is("=")));
+    let is_column_of_cause = |side: &[Word<'_>]| side.len() == 3 && side.begins("cause .");
+    let value = match sides[..] {
+        [value, key] | [key, value] if is_column_of_cause(key) && !value.has("cause .") => value,
+        _ => return None,
+    };
+    let key = item.keys_in(editable, item.relation).into_iter().next()?;
+    Some((with_message_renamed(&editable.code(value), "effect")?, key))
 }
 
 /// The promise of its rows takes the place of that of the queue.
 fn first_consumer(editable: &Editable<'_>, queue: u16) -> Vec<Draft> {
     let promised = promise_of_queue(editable, queue);
     let name = &editable.scenario.program.queues[usize::from(queue)].name;
-    let draft = |key: &ItemKey| {
+    let draft = |(value, key): &(String, ItemKey)| {
         let replaced = promised.as_ref().filter(|(_, item)| *item == key.item);
-        with_consumer(
-            editable,
-            name,
-            (key, &field_of(key)),
-            Vec::new(),
-            replaced.map(|(promise, _)| *promise),
-        )
+        let replaced = replaced.map(|(promise, _)| *promise);
+        with_consumer(editable, name, (key, value), Vec::new(), replaced)
     };
-    let keys = keys(editable, queue, promised.as_ref().map(|(_, item)| item));
-    keys.iter().filter_map(draft).collect()
+    let mut drafts = Vec::from_iter(values(editable, queue).iter().filter_map(draft));
+    drafts.dedup();
+    drafts
 }
 
 /// On a log the new service is another group. Else it gets a queue of its own, behind a topic.
@@ -92,16 +106,11 @@ fn own_copy(editable: &Editable<'_>, queue: u16) -> Option<Vec<Draft>> {
         topics::topic_of(&scenario.program, queue)?;
         return own_copy(&Editable::new(&text, &scenario), queue);
     };
-    let mut values = values_of_receivers(editable, queue);
-    values.extend(keys(editable, queue, None).into_iter().map(|key| (field_of(&key), key)));
+    let values = [values_of_receivers(editable, queue), values(editable, queue)].concat();
     let draft = |(value, key): &(String, ItemKey)| with_consumer(editable, &name, (key, value), splices.clone(), None);
     let mut drafts = Vec::from_iter(values.iter().filter_map(draft));
     drafts.dedup();
     Some(drafts)
-}
-
-fn field_of(key: &ItemKey) -> String {
-    format!("{MESSAGE}.{}", key.pairing.column)
 }
 
 /// The expressions by which the present receivers take an item out of a message, such as a field of its JSON.
@@ -153,7 +162,7 @@ fn with_consumer(
         pass: &[&key.insert(&table, value), &format!("ack {MESSAGE}")],
     };
     splices.extend(receiver.splices(editable)?);
-    let promise = key.promise(&format!("{database}.{table}"), &key.new_column);
+    let promise = key.promise(&format!("{database}.{table}"));
     let text = match replaced {
         Some(replaced) => editable.spliced([splices, with_head(editable, replaced, promise)].concat()),
         None => insert_promise(&editable.spliced(splices), &promise),
@@ -161,6 +170,7 @@ fn with_consumer(
     Some(Draft {
         text,
         new_part: Some(format!("service:{service}")),
+        replaces_promise: replaced.is_some(),
     })
 }
 
@@ -175,5 +185,6 @@ fn another_instance(editable: &Editable<'_>, service: &Service) -> Option<Draft>
             switches::RelayNames::AfterService,
         )?,
         new_part: None,
+        replaces_promise: false,
     })
 }

@@ -35,6 +35,8 @@ pub(crate) struct Draft {
     pub text: String,
     /// The key of the part that it adds. A further instance is none.
     pub new_part: Option<String>,
+    /// Its promise takes the place of one that the text had.
+    pub replaces_promise: bool,
 }
 
 /// One entry of a menu.
@@ -57,6 +59,10 @@ impl Proposal {
             drafts,
             is_checked: false,
         }
+    }
+
+    pub fn replaces_promise(&self) -> bool {
+        self.drafts.first().is_some_and(|draft| draft.replaces_promise)
     }
 
     pub(super) fn is_pending(&self) -> bool {

@@ -76,7 +76,7 @@ impl Item {
 
     /// Returns the ways in which the entries of a relation name this item in the run without faults, the best first.
     pub fn keys_in(&self, editable: &Editable<'_>, relation: Relation) -> Vec<ItemKey> {
-        let (program, end) = (&editable.scenario.program, editable.end());
+        let end = editable.end();
         if end.facts(relation).is_empty() {
             return Vec::new();
         }
@@ -86,10 +86,12 @@ impl Item {
                 true => self.column_elsewhere(editable),
                 false => "message_id".to_owned(),
             },
-            new_type: editable.type_in(&[relation], &pairing.column),
+            new_type: pairing
+                .type_in_json()
+                .unwrap_or_else(|| editable.type_in(&[relation], pairing.column())),
             pairing,
         };
-        let found = pairings(program, end, relation, self.relation, &self.column);
+        let found = pairings(editable.scenario, end, relation, self.relation, &self.column);
         found.into_iter().map(key).collect()
     }
 
@@ -105,18 +107,32 @@ impl Item {
 
     /// Every message has the fields `id`, `key` and `body`, so elsewhere the `id` of an order is its `order_id`.
     fn column_elsewhere(&self, editable: &Editable<'_>) -> String {
-        match &*self.column {
-            "id" | "key" | "body" => format!("{}_{}", self.noun(editable), self.column),
-            column => column.to_owned(),
+        match self.column.to_lowercase().as_str() {
+            column @ ("id" | "key" | "body") => format!("{}_{column}", self.noun(editable)),
+            _ => self.column.to_string(),
         }
     }
 }
 
 impl ItemKey {
-    /// The promise of one entry in `effects` for each item. They have the key in this column.
-    pub fn promise(&self, effects: &str, column: &str) -> String {
-        let matching = self.pairing.matching(column, &self.item.column);
+    /// The promise of one entry for each item, in a new table, queue or outside party.
+    pub fn promise(&self, effects: &str) -> String {
+        self.promise_by(effects, &self.pairing.copied_to(&self.new_column))
+    }
+
+    /// The same for the relation in which the key was found.
+    pub fn promise_of_present(&self, effects: &str) -> String {
+        self.promise_by(effects, &self.pairing)
+    }
+
+    fn promise_by(&self, effects: &str, pairing: &Pairing) -> String {
+        let matching = pairing.matching(&self.item.column);
         format!("promise one {effects} for each {} matching {matching}", self.item.set)
+    }
+
+    /// The expression that reads the key from the row or message in a variable.
+    pub fn value_in(&self, variable: &str) -> String {
+        self.pairing.code(&format!("{variable}.{}", self.pairing.column()))
     }
 
     /// A table with a row for each effect. It has no key on the item, so it takes a duplicate.

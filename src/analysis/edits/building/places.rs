@@ -142,7 +142,7 @@ fn with_message_key<'d>(
     };
     let lines = writes.first().map(|(line, _)| *line).into_iter().chain([trigger]);
     let place = |line| Place {
-        anchors: vec![Anchor::new(line, format!("{}.{}", message.text, key.pairing.column))],
+        anchors: vec![Anchor::new(line, key.value_in(message.text))],
         key: key.clone(),
     };
     lines.map(place).collect()
@@ -159,10 +159,14 @@ impl<'d> Anchor<'d> {
     }
 
     fn at_write(editable: &Editable<'_>, line: &'d Block<'d>, key: &ItemKey) -> Option<Anchor<'d>> {
-        let Some(value) = written_value(action(line), &key.pairing.column) else {
+        let Some(value) = written_value(action(line), key.pairing.column()) else {
             return Anchor::at_generated_key(editable, line, key);
         };
         let code = in_program(value);
+        if key.pairing.type_in_json().is_some() {
+            // Nobody would build the JSON a second time to read the key from it.
+            return (!value.has("(")).then(|| Anchor::new(line, key.pairing.code(&code)));
+        }
         if id_generator(value).is_none() {
             return Some(Anchor::new(line, code));
         }
@@ -177,7 +181,7 @@ impl<'d> Anchor<'d> {
 
     /// An insert that leaves the key to the database must return it.
     fn at_generated_key(editable: &Editable<'_>, line: &'d Block<'d>, key: &ItemKey) -> Option<Anchor<'d>> {
-        let (words, column) = (whole_action(line), &key.pairing.column);
+        let (words, column) = (whole_action(line), key.pairing.column());
         if !words.begins("insert") {
             return None;
         }
@@ -197,7 +201,7 @@ impl<'d> Anchor<'d> {
         }
         Some(Anchor {
             changes,
-            ..Anchor::new(line, format!("{row}.{column}"))
+            ..Anchor::new(line, key.value_in(&row))
         })
     }
 }

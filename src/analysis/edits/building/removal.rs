@@ -1,21 +1,27 @@
 //! Removes a part, and with it what only that part has used: statements, declarations, promises and faults.
+//!
+//! The cuts only propose a text. `comparison` decides by the compiled programs whether all else has stayed as it was.
 
+mod comparison;
+mod dangling;
 mod extent;
+mod remainder;
+mod service_code;
+mod statements;
 
 use super::consumers::promise_of_queue;
 use super::item::Item;
 use super::promises::{broken_without_faults, head, promises, with_head};
 use super::topics;
-use crate::analysis::edits::editable::{Editable, name_before_columns};
-use crate::analysis::edits::reading::{located, mentions};
+use crate::analysis::edits::editable::Editable;
+use crate::analysis::edits::reading::mentions;
 use crate::analysis::edits::switches::Removal;
 use crate::analysis::edits::{read, stated_results};
 use crate::language::edit::insert_promise;
-use crate::language::errors_of;
 use crate::language::outline::{Block, Outline, Splice, Words};
 use crate::model::program::part::Part;
-use crate::model::program::{Fault, MissingSite, Promise, PromiseKind, Relation, Scenario};
-use extent::Extent;
+use crate::model::program::{Fault, MissingSite, Promise, Relation, Scenario};
+use extent::{Extent, limits_messages};
 
 pub(crate) use extent::Obstacle;
 
@@ -26,50 +32,27 @@ pub(crate) fn without(text: &str, scenario: &Scenario, part: Part) -> Result<Str
 
     let mut removal = Removal::new(&editable);
     cut_declarations(&editable, &extent, &mut removal);
-    cut_statements(&editable, &extent, &mut removal)?;
-    let mut splices = shortened_lists(&editable, &extent, &mut removal);
+    let mut splices = statements::cut(&editable, extent.remainder(), &mut removal)?;
+    splices.extend(shortened_lists(&editable, &extent, &mut removal));
     let new_promises = promise_unread_queues(&editable, &extent, &mut removal, &mut splices);
     let mut rest = removal.text(splices);
     for promise in new_promises {
         rest = insert_promise(&rest, &promise);
     }
 
-    let rest = without_dangling_lines(rest)?;
+    let rest = dangling::without_dangling(rest)?;
     let own_name = || Obstacle::NeededBy(part.name(&scenario.program).to_owned());
     let remaining = read(&rest).ok_or_else(own_name)?;
+    comparison::check(scenario, &extent, &remaining)?;
     check_promises(&editable, &extent, &rest, &remaining)?;
-    let mut rest = without_lost_faults(&rest, scenario, &remaining);
-    for topic in extent.shortened_topics() {
-        rest = topics::without_topic(&rest, &topic.name).unwrap_or(rest);
-    }
-    Ok(stated_results::after_edit(text, &without_double_gaps(&rest)))
+    let rest = without_lost_faults(&rest, scenario, &remaining);
+    Ok(stated_results::after_edit(text, &without_new_gaps(text, &rest)))
 }
 
 fn cut_declarations(editable: &Editable<'_>, extent: &Extent<'_>, removal: &mut Removal<'_>) {
     for block in extent.parts.iter().filter_map(|part| editable.declaration(*part)) {
         removal.cut(editable.lines(block));
     }
-}
-
-/// Cuts each statement that writes only to removed parts, and each block that is empty then.
-fn cut_statements(editable: &Editable<'_>, extent: &Extent<'_>, removal: &mut Removal<'_>) -> Result<(), Obstacle> {
-    let bodies = editable.bodies();
-    let lines = Vec::from_iter(editable.service_blocks());
-    // From the end, so that a block comes after its statements.
-    for line in lines.into_iter().rev() {
-        let targets = Vec::from_iter(editable.steps_at(line).flat_map(|step| step.targets()));
-        let is_useless = !targets.is_empty() && targets.iter().all(|target| extent.has(*target));
-        let is_emptied = !line.children.is_empty() && line.children.iter().all(|child| removal.is_cut(child));
-        if removal.is_cut(line) || !is_useless && !is_emptied {
-            continue;
-        }
-        if line.is("service") {
-            return Err(Obstacle::NeededBy(line.name().to_owned()));
-        }
-        let statement = located(&bodies, line).map(|(_, statement)| statement.lines.clone());
-        removal.cut(statement.unwrap_or_else(|| editable.lines(line)));
-    }
-    Ok(())
 }
 
 /// Takes removed databases out of the `on` of services, and removed queues out of topics.
@@ -119,11 +102,8 @@ fn promise_unread_queues(
     let (mut new_promises, mut replaced) = (Vec::new(), Vec::new());
     for queue in &extent.unread_queues {
         let relation = Relation::Queue(*queue);
-        // Its messages stay in it now.
-        for (block, promise) in promises(editable) {
-            if matches!(&promise.kind, PromiseKind::No(set) | PromiseKind::AtMost(_, set) if set.relation == relation) {
-                removal.cut(editable.lines(block));
-            }
+        for (block, _) in promises(editable).filter(|(_, promise)| limits_messages(promise, *queue)) {
+            removal.cut(editable.lines(block));
         }
         if promise_of_queue(editable, *queue).is_some() {
             continue;
@@ -136,7 +116,7 @@ fn promise_unread_queues(
                 .into_iter()
                 .next()
                 .filter(|_| is_cause)?;
-            Some(key.promise(&program.relation_name(relation), &key.pairing.column))
+            Some(key.promise_of_present(&program.relation_name(relation)))
         };
         let of_work = promises(editable)
             .filter(|(block, promise)| extent.has_effect_of(promise) && !replaced.contains(&block.line))
@@ -157,31 +137,6 @@ fn promise_unread_queues(
         }
     }
     new_promises
-}
-
-/// Cuts the lines that only speak about a removed part: promises, initial rows, indexes. The compiler finds them, and any other
-/// line that still needs the part.
-fn without_dangling_lines(mut text: String) -> Result<String, Obstacle> {
-    while let Some(line) = errors_of(&text).first().map(|error| error.line) {
-        let outline = Outline::new(&text);
-        let has_error = |block: &&Block<'_>| (block.line..=block.last_line).contains(&line);
-        let Some(declaration) = outline.blocks.iter().find(has_error) else {
-            break;
-        };
-        let dangling = match declaration.children.iter().find(has_error) {
-            Some(member) if member.is("waiting") || member.is("unless") => member,
-            _ if declaration.is("promise") || declaration.is("allow") => declaration,
-            Some(member) if member.is("table") || member.words.begins("create table") => {
-                let table = name_before_columns(&member.words).unwrap_or_default();
-                return Err(Obstacle::NeededBy(table.to_owned()));
-            }
-            Some(member) if declaration.is("database") => member,
-            Some(member) if declaration.is("broker") => return Err(Obstacle::NeededBy(member.name().to_owned())),
-            _ => return Err(Obstacle::NeededBy(declaration.name().to_owned())),
-        };
-        text = outline.spliced(vec![(outline.lines(dangling), String::new())]);
-    }
-    Ok(text)
 }
 
 /// Each remaining promise that held without faults must still hold.
@@ -215,10 +170,25 @@ fn without_lost_faults(text: &str, before: &Scenario, remaining: &Scenario) -> S
     outline.spliced(lost.map(|(block, _)| (outline.lines(block), String::new())).collect())
 }
 
-/// Where a paragraph is gone, one of the blank lines around it goes too.
-fn without_double_gaps(text: &str) -> String {
-    let mut lines = Vec::from_iter(text.split_inclusive('\n'));
-    lines.dedup_by(|line, above| line.trim().is_empty() && above.trim().is_empty());
-    lines.pop_if(|last| last.trim().is_empty());
-    lines.concat()
+/// Where a paragraph is gone, one of the blank lines around it goes too. Other gaps stay as they were typed.
+fn without_new_gaps(typed: &str, text: &str) -> String {
+    let is_blank = |line: &str| line.trim().is_empty();
+    let lines = Vec::from_iter(text.split_inclusive('\n'));
+    let runs = Vec::from_iter(lines.chunk_by(|line, next| is_blank(line) && is_blank(next)));
+    let mut kept = String::new();
+    for (index, run) in runs.iter().enumerate() {
+        let with_neighbours = || {
+            runs[index.saturating_sub(1)..runs.len().min(index + 2)]
+                .concat()
+                .concat()
+        };
+        let is_last = index + 1 == runs.len();
+        let count = match is_blank(run[0]) {
+            true if is_last && !typed.ends_with(&with_neighbours()) => 0,
+            true if !typed.contains(&with_neighbours()) => 1,
+            _ => run.len(),
+        };
+        kept.push_str(&run[..count].concat());
+    }
+    kept
 }

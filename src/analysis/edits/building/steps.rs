@@ -79,10 +79,11 @@ fn draft(editable: &Editable<'_>, service: &Block<'_>, kind: AdditionKind, place
         let statement = (target.statement)(&anchor.value);
         splices.extend(with_statement(editable, anchor, &statement, kind == AdditionKind::Row)?);
     }
-    let promise = key.promise(&target.name, &key.new_column);
+    let promise = key.promise(&target.name);
     Some(Draft {
         text: insert_promise(&editable.spliced(splices), &promise),
         new_part: Some(format!("{}:{}", target.kind, target.name)),
+        replaces_promise: false,
     })
 }
 

@@ -1,4 +1,4 @@
-//! Puts a topic before a queue, so that a further service gets every message, and takes it away again.
+//! Puts a topic before a queue, so that a further service gets every message.
 
 use super::promises::promises;
 use super::{names, renaming};
@@ -68,21 +68,6 @@ pub(super) fn with_further_queue(editable: &Editable<'_>, queue: u16, service: &
         editable.appended(&line.words[..end_of_list], &format!(", {name}")),
     ];
     Some((name, splices))
-}
-
-/// The text in which a topic with one queue has become that queue. `None` for any other topic.
-pub(super) fn without_topic(text: &str, name: &str) -> Option<String> {
-    let scenario = parse_if_valid(text)?;
-    let topic = scenario.program.topics.iter().find(|topic| *topic.name == *name)?;
-    let [queue] = topic.queues[..] else { return None };
-    let (editable, part) = (Editable::new(text, &scenario), Part::Queue(queue));
-    let queue = part.name(&scenario.program);
-    let line = (editable.lines(declaration(&editable, topic)?), String::new());
-    let text = redirected(&editable, vec![line], name, queue)?;
-    match queue.starts_with(&format!("{name}_")) {
-        true => renaming::with_name(&text, &parse_if_valid(&text)?, part, name),
-        false => Some(text),
-    }
 }
 
 /// Makes these changes, and lets each `publish` to `old` go to `new`. The faults follow their steps.

@@ -12,6 +12,8 @@ pub struct Removal<'d> {
     cuts: Vec<Range<usize>>,
     /// Whole lines, and the spaces that each loses.
     outdents: Vec<(Range<usize>, usize)>,
+    /// Whole lines that go one level deeper.
+    indents: Vec<Range<usize>>,
 }
 
 impl<'d> Removal<'d> {
@@ -20,6 +22,7 @@ impl<'d> Removal<'d> {
             editable,
             cuts: Vec::new(),
             outdents: Vec::new(),
+            indents: Vec::new(),
         }
     }
 
@@ -43,6 +46,10 @@ impl<'d> Removal<'d> {
         self.outdents.push((inner..lines.end, by));
         self.cut(lines.start..inner);
         Some(())
+    }
+
+    pub fn indent(&mut self, lines: Range<usize>) {
+        self.indents.push(lines);
     }
 
     pub fn is_cut(&self, block: &Block<'_>) -> bool {
@@ -86,6 +93,10 @@ impl<'d> Removal<'d> {
                 true => line.len(),
                 false => spaces.min(outdents.map(|(_, by)| by).sum()),
             };
+            let levels = self.indents.iter().filter(|lines| lines.contains(&start)).count();
+            if levels > 0 && length == 0 && !line.trim().is_empty() {
+                splices.push((start..start, "  ".repeat(levels)));
+            }
             splices.extend((length > 0).then(|| (start..start + length, String::new())));
             start += line.len();
         }

@@ -175,6 +175,7 @@ fn addition_groups(additions: &Additions, language: Language) -> Vec<AdditionGro
                 about: match proposal.kind {
                     AdditionKind::OwnCopy => texts::menu_about_copy(language),
                     AdditionKind::Instance => texts::menu_about_instance(language),
+                    _ if proposal.replaces_promise() => texts::menu_about_promise(language),
                     _ => "",
                 },
             });
@@ -199,6 +200,10 @@ fn sentence(note: &MenuNote, part: Part, program: &Program, language: Language) 
         MenuNote::TakesKey(true) => texts::menu_takes_key(language, &name),
         MenuNote::TakesKey(false) => texts::menu_takes_no_key(language, &name),
         MenuNote::NotRemoved(Obstacle::NeededBy(other)) => texts::menu_needed_by(language, &name, other),
+        MenuNote::NotRemoved(Obstacle::NeededInLine(other, line)) => {
+            texts::menu_needed_in_line(language, &name, other, line)
+        }
+        MenuNote::ReplacedPromise(queue) => texts::menu_replaced_promise(language, queue, &name),
         MenuNote::NotRemoved(Obstacle::LastService) => texts::menu_last_service(language).to_owned(),
         MenuNote::NotAdded => texts::menu_not_added(language).to_owned(),
     }

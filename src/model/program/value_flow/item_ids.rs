@@ -183,7 +183,7 @@ fn feeds_itself(column: &Holder, flow: &ValueFlow) -> bool {
     flow.reached(copies, |_| true).contains(column)
 }
 
-fn tables_with_initial_rows(program: &Program) -> BTreeSet<Relation> {
+pub(super) fn tables_with_initial_rows(program: &Program) -> BTreeSet<Relation> {
     let mut tables = BTreeSet::new();
     for (database, schema) in (0..).zip(&program.databases) {
         for table in schema.initial.iter().map(|insert| insert.table) {

@@ -1,6 +1,7 @@
 //! Collects the assignments and decisions of a program.
 
 mod literals;
+mod origins;
 mod uuids;
 
 use super::{Assignment, Decision, Holder, Transfer, ValueFlow};
@@ -20,6 +21,8 @@ pub(super) enum Followed {
     UuidOrder,
     /// Also the values that are written out. A field of JSON is followed by its name, like that of a message.
     Literals,
+    /// The flows that bring a value into another one, also from a literal. Fields of different rows stay apart.
+    Origins,
 }
 
 struct Reader<'p> {
@@ -50,7 +53,7 @@ pub(super) fn read(program: &Program, followed: Followed) -> ValueFlow {
         service.code.iter().for_each(|own| reader.instruction(own));
     }
     match followed {
-        Followed::UuidOrder => reader.follow_messages(),
+        Followed::UuidOrder | Followed::Origins => reader.follow_messages(),
         Followed::AllValues | Followed::Literals => reader.number_deliveries(),
     }
     reader.flow
@@ -90,7 +93,7 @@ impl<'p> Reader<'p> {
     fn field_of(&self, rows: &Holder, name: &Name) -> Holder {
         match self.followed {
             Followed::AllValues | Followed::Literals => Holder::Field(name.clone()),
-            Followed::UuidOrder => Holder::FieldOf(Box::new(rows.clone()), name.clone()),
+            Followed::UuidOrder | Followed::Origins => Holder::FieldOf(Box::new(rows.clone()), name.clone()),
         }
     }
 
@@ -190,7 +193,10 @@ impl<'p> Reader<'p> {
                 self.line = *line;
                 self.rows = self.new_holder();
                 let mut result = self.request(request);
-                if self.followed == Followed::UuidOrder {
+                if self.followed == Followed::Origins && request.sql().is_some() {
+                    self.set_first_field(std::mem::take(&mut result));
+                }
+                if matches!(self.followed, Followed::UuidOrder | Followed::Origins) {
                     self.follow_rows(request, &mut result);
                 }
                 if let Some(into) = into {
@@ -484,14 +490,13 @@ impl<'p> Reader<'p> {
     /// Returns the sources of a value, and notes the decisions in it. A truth value has none.
     fn reads(&mut self, expr: &Expr) -> Vec<Holder> {
         use Operator::{Equal, Greater, GreaterOrEqual, Less, LessOrEqual, NotEqual};
-        if self.followed == Followed::UuidOrder
-            && let Some(sources) = self.sources_of_order(expr)
-        {
-            return sources;
-        }
-        if self.followed == Followed::Literals
-            && let Some(sources) = self.literal_sources(expr)
-        {
+        let by_further_rule = match self.followed {
+            Followed::AllValues => None,
+            Followed::UuidOrder => self.sources_of_order(expr),
+            Followed::Literals => self.literal_sources(expr),
+            Followed::Origins => self.origins_of(expr),
+        };
+        if let Some(sources) = by_further_rule {
             return sources;
         }
 

@@ -39,7 +39,7 @@ fn holders_of_uuids(assignments: &[Assignment]) -> BTreeSet<Holder> {
     while let Some(holder) = open.pop().filter(|_| known.len() < HOLDERS_MAX) {
         for Assignment { from, to, .. } in assignments {
             let copies = from.iter().filter_map(|from| copied(&holder, from, to));
-            open.extend(copies.filter(|copy| levels(copy) <= FIELD_LEVELS && known.insert(copy.clone())));
+            open.extend(copies.filter(|copy| copy.levels() <= FIELD_LEVELS && known.insert(copy.clone())));
         }
     }
     known
@@ -51,12 +51,5 @@ fn copied(holder: &Holder, from: &Holder, to: &Holder) -> Option<Holder> {
         _ if holder == from => Some(to.clone()),
         Holder::FieldOf(row, name) => Some(Holder::FieldOf(Box::new(copied(row, from, to)?), name.clone())),
         _ => None,
-    }
-}
-
-fn levels(holder: &Holder) -> usize {
-    match holder {
-        Holder::FieldOf(row, _) => 1 + levels(row),
-        _ => 0,
     }
 }

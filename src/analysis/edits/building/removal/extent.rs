@@ -1,15 +1,26 @@
 //! The parts that go with a removed one, or the part that still needs it.
 
-use crate::analysis::edits::building::topics::topic_of;
+use super::remainder::Remainder;
 use crate::analysis::edits::editable::Editable;
 use crate::model::program::part::Part;
-use crate::model::program::{Program, Promise, Relation, Request, Topic, TriggerKind};
+use crate::model::program::{Destination, Program, Promise, PromiseKind, Relation, Request, Topic, TriggerKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Obstacle {
     /// The name of a part that does not work without it.
     NeededBy(String),
+    /// The same, with the line in which it needs it.
+    NeededInLine(String, u32),
     LastService,
+}
+
+impl Obstacle {
+    pub(super) fn in_line(self, line: u32) -> Obstacle {
+        match self {
+            Obstacle::NeededBy(name) => Obstacle::NeededInLine(name, line),
+            other => other,
+        }
+    }
 }
 
 /// A service that reads or writes a relation.
@@ -66,6 +77,36 @@ impl<'p> Extent<'p> {
         promise.relations().last().is_some_and(|effect| self.has(*effect))
     }
 
+    pub fn remainder(&self) -> Remainder<'_> {
+        Remainder {
+            program: self.program,
+            removed: &self.parts,
+        }
+    }
+
+    /// True for a promise that is about a removed part, or about the work of a removed consumer.
+    pub fn ends(&self, promise: &Promise) -> bool {
+        let mut selects = Vec::from_iter(
+            promise
+                .queries()
+                .into_iter()
+                .map(|query| (query.database, &query.select)),
+        );
+        let PromiseKind::Value { database, select, .. } = &promise.kind else {
+            let mut unread = self.unread_queues.iter();
+            return self.has_effect_of(promise) || unread.any(|queue| limits_messages(promise, *queue));
+        };
+        selects.push((*database, select));
+        while let Some((database, select)) = selects.pop() {
+            let mut tables = select.tables().into_iter();
+            if tables.any(|table| self.has(Relation::Table { database, table })) {
+                return true;
+            }
+            selects.extend(select.selects().into_iter().map(|inner| (database, &**inner)));
+        }
+        false
+    }
+
     /// The topics that lose a queue.
     pub fn shortened_topics(&self) -> impl Iterator<Item = &'p Topic> {
         let loses_queue = |topic: &&Topic| topic.queues.iter().any(|queue| self.has(Relation::Queue(*queue)));
@@ -117,7 +158,7 @@ impl<'p> Extent<'p> {
                 Relation::Queue(_) if writes => !has_writer,
                 Relation::Queue(_) if has_reader => false,
                 Relation::Queue(queue) => {
-                    let is_own_copy = topic_of(self.program, queue).is_some_and(|topic| topic.queues.len() > 1);
+                    let is_own_copy = self.is_own_copy(queue);
                     if has_writer && !is_own_copy && !self.unread_queues.contains(&queue) {
                         self.unread_queues.push(queue);
                     }
@@ -130,6 +171,20 @@ impl<'p> Extent<'p> {
             }
         }
         Ok(())
+    }
+
+    /// True for a queue that gets only copies from topics which have another queue. No sender changes if it goes.
+    fn is_own_copy(&self, queue: u16) -> bool {
+        let topics = Vec::from_iter(self.program.topics.iter().filter(|topic| topic.queues.contains(&queue)));
+        let is_other = |other: &u16| *other != queue && !self.has(Relation::Queue(*other));
+        let mut requests = (0..)
+            .zip(&self.program.services)
+            .filter(|(number, _)| !self.parts.contains(&Part::Service(*number)))
+            .flat_map(|(_, service)| service.requests());
+        let has_own_sender = requests.any(|(.., request)| {
+            matches!(request, Request::Publish { destination, .. } if *destination == Destination::Queue(queue))
+        });
+        !topics.is_empty() && topics.iter().all(|topic| topic.queues.iter().any(is_other)) && !has_own_sender
     }
 
     fn add_dead_letter_queues(&mut self) {
@@ -153,6 +208,11 @@ impl<'p> Extent<'p> {
             }
         }
     }
+}
+
+/// True for `promise no` and `promise at most` about a queue. Without a consumer its messages stay in it.
+pub(super) fn limits_messages(promise: &Promise, queue: u16) -> bool {
+    matches!(&promise.kind, PromiseKind::No(set) | PromiseKind::AtMost(_, set) if set.relation == Relation::Queue(queue))
 }
 
 fn accesses(editable: &Editable<'_>) -> Vec<Access> {

@@ -60,11 +60,11 @@ impl Reader<'_> {
         })
     }
 
-    fn fields_in(&mut self, rows: &Expr, name: &Name) -> Vec<Holder> {
+    pub(super) fn fields_in(&mut self, rows: &Expr, name: &Name) -> Vec<Holder> {
         self.reads(rows).iter().map(|rows| self.field_of(rows, name)).collect()
     }
 
-    fn object(&mut self, pairs: &[Expr]) -> Holder {
+    pub(super) fn object(&mut self, pairs: &[Expr]) -> Holder {
         let object = self.new_holder();
         for pair in pairs.chunks(2) {
             if let [Expr::Literal(Value::Text(name)), value] = pair {
