@@ -2,8 +2,11 @@
 //!
 //! [`Wiring`] comes from the program alone, [`Room`] from a whole run, and only [`Scene`] from the play head, so boxes stay put while
 //! a run plays. [`Layout`] places the boxes in a width, and [`svg`] draws them for the page, the slide and the plain pages alike.
+//! A larger system is placed as a flow of `cards`.
 //! Must not depend on Yew or a browser.
 
+mod cards;
+mod columns;
 mod contents;
 mod drawing;
 mod layout;
@@ -15,6 +18,7 @@ mod room;
 mod scene;
 mod services;
 mod spoken;
+mod wires;
 mod wiring;
 
 use crate::analysis::excerpt::{self, Excerpt, ItemRun};
@@ -27,8 +31,8 @@ use crate::engine::simulation::Trace;
 use crate::model::program::{Fault, Relation, Scenario};
 
 pub use drawing::{Travel, svg};
-pub(crate) use layout::SMALLEST_PERCENT;
 pub use layout::{Frame, Layout};
+pub(crate) use layout::{SMALLEST_CARDS_PERCENT, SMALLEST_PERCENT};
 pub use palette::Palette;
 pub use room::Room;
 pub use scene::{Contents, Line, Look, Motion, Scene};

@@ -1,28 +1,26 @@
 //! Draws a scene as SVG elements. They have plain attributes, so that slide programs show them as a browser does.
 //!
 //! The page relies on these marks: `data-item` (the items of a row or wire), `data-relation` (a table, queue or outside party), and the
-//! classes `picture-box`, `picture-row`, `breach`, `refused` and `traveller`.
+//! classes `picture-box`, `picture-row`, `breach`, `refused` and `traveller`. Cards also have `data-card` (the name in their first line)
+//! and the classes `acting`, `tagged` and `in-use`.
 
 mod boxes;
+mod cards;
 mod pen;
 mod small_boxes;
+mod wires;
 
 use super::Palette;
-use super::layout::Route;
-use super::layout::{Frame, Layout, zigzag};
+use super::layout::{Frame, Layout, Route, arrowhead, path, zigzag};
 use super::scene::{Motion, Scene};
-use super::wiring::{WireTarget, Wiring};
+use super::wires::WireTarget;
+use super::wiring::Wiring;
 use crate::base::texts::Language;
-use crate::export::text_width::{bold, plain};
-use pen::{Anchor, Pen, TextStyle, item_token};
+use crate::export::text_width::plain;
+use pen::{Anchor, Pen, TextStyle};
+use wires::{missed_way, traveller, used_way};
 
-/// A thing on its way along a wire. The stylesheet of the page moves it.
-#[derive(Clone, Copy, Debug)]
-pub struct Travel<'a> {
-    pub motion: &'a Motion,
-    /// The play head has stepped back over its event.
-    pub is_undone: bool,
-}
+pub use wires::Travel;
 
 /// Returns the elements of the picture, without the `svg` element around them.
 pub fn svg(
@@ -32,6 +30,11 @@ pub fn svg(
     language: Language,
 ) -> String {
     let mut pen = Pen::new(palette);
+    if layout.has_cards {
+        cards::draw(&mut pen, (wiring, layout, scene), travel, language);
+        return pen.finish();
+    }
+
     for (node, placed) in wiring.nodes.iter().zip(&layout.nodes) {
         let draw = if layout.is_upright {
             small_boxes::draw
@@ -50,38 +53,29 @@ pub fn svg(
     // Another wire on the way of a missed one would fill the gaps between its dashes.
     let is_drawn = |route: &&Route| !route.is_spare && missed.iter().all(|missed| missed.points != route.points);
     let routes = layout.routes.iter().filter(is_drawn);
-    let used_way = active
+    let used_route = active
         .as_ref()
         .and_then(|(used, _)| layout.routes.iter().find(|route| route.wire == used.wire));
-    for route in routes.filter(|route| used_way.is_none_or(|used| used.points != route.points)) {
+    for route in routes.filter(|route| used_route.is_none_or(|used| used.points != route.points)) {
         let wire = &wiring.wires[route.wire];
-        pen.stroke(&route.path(false), "line-strong", 1.25, false);
+        pen.stroke(&path(&route.points, false), "line-strong", 1.25, false);
         for (is_shown, is_inward) in [(wire.is_inward, true), (wire.is_outward, false)] {
             if is_shown {
-                pen.fill(&route.head(is_inward), "line-strong");
+                pen.fill(&arrowhead(&route.points, is_inward), "line-strong");
             }
         }
     }
     for route in missed {
-        pen.stroke(&route.path(false), "bad", 2.25, true);
-        pen.fill(&route.head(false), "bad");
+        missed_way(&mut pen, &route.points);
     }
     if let Some((route, motion)) = active {
-        let colour = if motion.is_refused {
-            "odd".to_owned()
-        } else {
-            item_token(&motion.items, "")
-        };
-        pen.open("", &motion.items, "");
-        pen.stroke(&route.path(false), &colour, 2.25, motion.is_refused);
-        pen.fill(&route.head(motion.is_inward), &colour);
-        pen.close();
+        used_way(&mut pen, &route.points, motion.is_inward, motion);
     }
     for route in layout.routes.iter().filter(|_| !layout.is_upright) {
         label(&mut pen, route, wiring.wires[route.wire].label, layout, &mut labels);
     }
     if let Some((travel, route)) = travel.and_then(|travel| Some((travel, route_of(travel.motion)?))) {
-        traveller(&mut pen, &route, travel);
+        traveller(&mut pen, &route.points, travel.motion.is_inward, travel);
     }
     pen.finish()
 }
@@ -127,19 +121,4 @@ fn label(pen: &mut Pen, route: &Route, text: &str, layout: &Layout, taken: &mut 
         );
         taken.push(own);
     }
-}
-
-fn traveller(pen: &mut Pen, route: &Route, travel: Travel<'_>) {
-    let motion = travel.motion;
-    let path = route.path(motion.is_inward != travel.is_undone);
-    let width = bold(&motion.label) + 16;
-    pen.open("traveller", &[], &format!(" style=\"offset-path:path('{path}')\""));
-    pen.rect(
-        Frame::new(-width / 2, -10, width, 20),
-        10,
-        &item_token(&motion.items, ""),
-        None,
-    );
-    pen.text((0, 4), Anchor::Middle, TextStyle::Bold, "surface", &motion.label, width);
-    pen.close();
 }

@@ -1,6 +1,8 @@
 //! Places the boxes in a width: in columns from left to right or, if these are too wide, as a zigzag.
+//!
+//! Four services or more are cards in any width. So is a smaller system of the reader's own whose columns do not fit on a laptop.
 
-mod channel;
+pub(super) mod cards;
 mod routes;
 mod sizes;
 pub(super) mod zigzag;
@@ -11,13 +13,18 @@ use crate::model::program::Relation;
 use sizes::sized;
 use std::collections::BTreeMap;
 
-pub(super) use routes::Route;
+pub(super) use routes::{Route, RoutePoint, arrowhead, path};
 pub(super) use sizes::instance_number_width;
 
 /// Height that a picture in columns keeps by folding rows, as far as they may fold.
 const HEIGHT_MAX: i32 = 256;
 /// The size at which the type of a zigzag is still 9 pixels high.
 pub(crate) const SMALLEST_PERCENT: i32 = 75;
+/// The size at which the type of cards is still 11 pixels high.
+pub(crate) const SMALLEST_CARDS_PERCENT: i32 = 92;
+const CARDS_SERVICES_MIN: usize = 4;
+/// The picture's width in a window of 1366 pixels.
+const LAPTOP_WIDTH: i32 = 1330;
 /// A phone has the zigzag for each program: it is lower.
 const COLUMNS_WIDTH_MIN: i32 = 500;
 /// Above the boxes, where their tags stand, and below them.
@@ -79,20 +86,47 @@ pub struct Layout {
     pub height: i32,
     /// The services stand above their stores.
     pub is_upright: bool,
-    /// As the nodes of the wiring.
+    pub(crate) has_cards: bool,
+    /// As the nodes of the wiring, or as the cards of its flow.
     pub(super) nodes: Vec<PlacedNode>,
     /// The rows and notes that are drawn.
     pub(super) rooms: BTreeMap<Relation, RelationRoom>,
     pub(super) routes: Vec<Route>,
+    /// The points of each arrow of the flow. Cards have these in place of routes.
+    pub(super) arrows: Vec<Vec<RoutePoint>>,
 }
 
 impl Layout {
     pub fn of(wiring: &Wiring, room: &Room, width: i32) -> Layout {
-        Layout::within(wiring, room, width, HEIGHT_MAX)
+        match Layout::takes_cards(wiring, room) {
+            true => cards::layout(wiring, room, width, 0),
+            false => Layout::of_boxes(wiring, room, width, HEIGHT_MAX),
+        }
+    }
+
+    /// Has as many rows as fit `height`.
+    pub(crate) fn within(wiring: &Wiring, room: &Room, width: i32, height: i32) -> Layout {
+        match Layout::takes_cards(wiring, room) {
+            true => cards::layout(wiring, room, width, height),
+            false => Layout::of_boxes(wiring, room, width, height),
+        }
+    }
+
+    pub(crate) fn takes_cards(wiring: &Wiring, room: &Room) -> bool {
+        room.services.len() >= CARDS_SERVICES_MIN || room.is_own && !Layout::has_columns_for_laptop(wiring, room)
+    }
+
+    /// Each relation counts with one row, whatever its harm: a moved fault must not change the form of the picture.
+    fn has_columns_for_laptop(wiring: &Wiring, room: &Room) -> bool {
+        let mut unharmed = room.clone();
+        for relation in unharmed.relations.values_mut() {
+            relation.rows_min = 0;
+        }
+        Layout::in_columns(wiring, &unharmed, 1, true, LAPTOP_WIDTH).is_some_and(|layout| layout.height <= HEIGHT_MAX)
     }
 
     /// Folds spare rows until the picture is no higher than `height`, as far as they may fold.
-    pub(crate) fn within(wiring: &Wiring, room: &Room, width: i32, height: i32) -> Layout {
+    fn of_boxes(wiring: &Wiring, room: &Room, width: i32, height: i32) -> Layout {
         let in_columns = |is_narrow| {
             // An excerpt has few rows, and each is a part of its story.
             let rows_min = if wiring.is_excerpt { 2 } else { 0 };
@@ -180,9 +214,11 @@ impl Layout {
             width,
             height: height + MARGIN + PADDING,
             is_upright: false,
+            has_cards: false,
             nodes,
             rooms,
             routes: Vec::new(),
+            arrows: Vec::new(),
         })
     }
 }

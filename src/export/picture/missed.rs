@@ -1,7 +1,8 @@
 //! Finds the wire at which the way of an item to its missing effect breaks off. The services behind it never got the item.
 
 use super::PicturedRun;
-use super::wiring::{WireTarget, Wiring};
+use super::wires::WireTarget;
+use super::wiring::Wiring;
 use crate::analysis::journey::{Hop, HopKind, ItemId};
 use crate::analysis::story::{Breach, BreachKind};
 use crate::base::fact::{Change, EventId};

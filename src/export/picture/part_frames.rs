@@ -1,7 +1,10 @@
 //! The place of each part in a picture, for a page that lets the reader click on it.
 
-use super::wiring::WireTarget;
+use super::cards::{CardLine, find};
+use super::layout::{arrowhead, path};
+use super::wires::WireTarget;
 use super::{Frame, Layout, Wiring};
+use crate::model::program::Party;
 use crate::model::program::part::Part;
 
 impl Wiring {
@@ -20,27 +23,47 @@ impl Wiring {
 impl Layout {
     /// The SVG path of all wires that begin or end at a part, with their arrowheads.
     pub(crate) fn wires_of(&self, wiring: &Wiring, part: Part) -> String {
-        let mut path = String::new();
+        if self.has_cards {
+            return self.arrows_of(wiring, part);
+        }
+
+        let mut paths = String::new();
         for route in &self.routes {
             let wire = &wiring.wires[route.wire];
-            let target = match wire.target {
-                WireTarget::Relation(relation) => Part::of_relation(relation),
-                WireTarget::Service(service) => Part::Service(service),
-            };
+            let target = part_of(wire.target);
             let store = wiring
                 .node_of(wire.target)
                 .map(|node| Part::of_party(wiring.nodes[node].party));
             if part == Part::Service(wire.service) || part == target || Some(part) == store {
-                path += &route.path(false);
-                path.extend(wire.is_inward.then(|| route.head(true)));
-                path.extend(wire.is_outward.then(|| route.head(false)));
+                paths += &path(&route.points, false);
+                paths.extend(wire.is_inward.then(|| arrowhead(&route.points, true)));
+                paths.extend(wire.is_outward.then(|| arrowhead(&route.points, false)));
             }
         }
-        path
+        paths
+    }
+
+    /// The arrows of a queue include those of its topic and its groups.
+    fn arrows_of(&self, wiring: &Wiring, part: Part) -> String {
+        let mut paths = String::new();
+        for (arrow, points) in wiring.flow.arrows.iter().zip(&self.arrows) {
+            let at_ends = [arrow.from, arrow.to].map(|end| wiring.flow.line(end).target());
+            let of_wires = arrow.wires.iter().map(|wire| wiring.wires[*wire].target);
+            let mut targets = at_ends.into_iter().flatten().chain(of_wires);
+            if targets.any(|target| part_of(target) == part) {
+                paths += &path(points, false);
+                paths += &arrowhead(points, false);
+            }
+        }
+        paths
     }
 
     /// `None` for a part that is not drawn.
     pub(crate) fn frame_of(&self, wiring: &Wiring, part: Part) -> Option<Frame> {
+        if self.has_cards {
+            return self.frame_in_cards(wiring, part);
+        }
+
         let frame = wiring.nodes.iter().zip(&self.nodes).find_map(|(node, placed)| {
             if Part::of_party(node.party) == part {
                 return Some(placed.frame);
@@ -50,5 +73,38 @@ impl Layout {
             Some(*frame)
         });
         frame.filter(|frame| frame.width > 0 && frame.height > 0)
+    }
+
+    /// A broker has no box. A database has its card, and so also the line that counts its folded tables.
+    fn frame_in_cards(&self, wiring: &Wiring, part: Part) -> Option<Frame> {
+        let flow = &wiring.flow;
+        if let Part::Database(database) = part {
+            let card = flow
+                .cards
+                .iter()
+                .position(|card| card.owner == Party::Database(database))?;
+            return Some(self.nodes[card].frame);
+        }
+
+        let id = find(&flow.cards, &|line| line.target().map(part_of) == Some(part))?;
+        let (card, line) = (&self.nodes[id.card], flow.line(id));
+        let frame = card.parts[id.line];
+        match flow.cards[id.card].lines[0] {
+            _ if self.is_folded(line) => None,
+            CardLine::Store(_) => Some(card.frame),
+            // The head of a topic belongs to its first queue.
+            CardLine::Topic(..) if id.line == 1 => {
+                let head = card.parts[0];
+                Some(Frame::new(head.x, head.y, head.width, head.height + frame.height))
+            }
+            _ => Some(frame),
+        }
+    }
+}
+
+fn part_of(target: WireTarget) -> Part {
+    match target {
+        WireTarget::Relation(relation) => Part::of_relation(relation),
+        WireTarget::Service(service) => Part::Service(service),
     }
 }

@@ -9,6 +9,7 @@ mod widths;
 use super::{PicturedRun, Wiring};
 use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
+use crate::catalog::scenarios;
 use crate::export::text_width::bold;
 use crate::model::program::{Party, Relation};
 use std::collections::BTreeMap;
@@ -31,11 +32,16 @@ const MEASURED_MAX: usize = 600;
 pub struct Room {
     pub(super) relations: BTreeMap<Relation, RelationRoom>,
     pub(super) services: BTreeMap<u16, ServiceRoom>,
+    /// The system is no preset.
+    pub(super) is_own: bool,
 }
 
 impl Room {
     pub fn of(run: &PicturedRun<'_>, wiring: &Wiring) -> Room {
-        let mut room = Room::default();
+        let mut room = Room {
+            is_own: scenarios::find(&run.scenario.id).is_none(),
+            ..Room::default()
+        };
         for (relation, name) in wiring.relations() {
             room.relations
                 .insert(*relation, RelationRoom::of(run, wiring, *relation, name));
@@ -60,13 +66,14 @@ impl Room {
         if let Some((relation, line)) = run.refusal(event) {
             let room = self.relations.entry(relation).or_default();
             room.widths.fit_row(line_width(&line.key, 0), bold(&line.detail));
+            room.widths.fit_mark(0, bold(&line.detail));
             room.keep_pair_of_rows();
         }
 
         let instance = run.trace.events[event as usize].instance;
         let process = instance.and_then(|instance| run.trace.program.process(instance));
         if let (Some((service, ..)), Some(words)) = (process, run.own_refusal(event)) {
-            self.services.entry(service).or_default().fit_status(bold(&words));
+            self.services.entry(service).or_default().fit_note(bold(&words));
         }
     }
 

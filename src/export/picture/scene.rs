@@ -1,14 +1,15 @@
 //! The state of all boxes at the play head, in words.
 
 use super::missed::missed_wires;
-use super::wiring::{WireTarget, targets};
+use super::wires::{WireTarget, targets};
+use super::wiring::Node;
 use super::{Moment, PicturedRun, Wiring};
 use crate::analysis::journey::{HopKind, ItemId};
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
-use crate::base::texts;
-use crate::engine::simulation::World;
+use crate::base::texts::{self, Language};
 use crate::engine::simulation::trace::{Event, EventKind};
+use crate::engine::simulation::{Pass, World};
 use crate::model::program::{InstanceId, Party, Relation, Request};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -126,6 +127,11 @@ pub(super) fn is_slow(event: &Event) -> bool {
     event.at > event.sent_at + 100
 }
 
+/// True for a pass that has got a message by this event, and goes on after it.
+pub(super) fn is_on_message_after(pass: &Pass, event: EventId) -> bool {
+    pass.message.is_some() && pass.began_by <= Some(event) && pass.outlasts(event)
+}
+
 impl Scene {
     pub fn of(run: &PicturedRun<'_>, wiring: &Wiring, moment: Moment) -> Scene {
         let mut now = Now::of(run, moment);
@@ -148,6 +154,37 @@ impl Scene {
                 BTreeSet::new()
             },
         }
+    }
+
+    pub(super) fn instances_of(&self, node: &Node) -> impl Iterator<Item = (InstanceId, &InstanceState)> {
+        let instances = self.instances.range(node.instances.clone());
+        instances.map(|(instance, state)| (*instance, state))
+    }
+
+    /// The instance that matters now, for a service whose instances share a place.
+    pub(super) fn foremost(&self, node: &Node) -> Option<&InstanceState> {
+        let states = self.instances_of(node).map(|(_, state)| state);
+        states.min_by_key(|state| (!state.is_acting, state.tag.is_none(), state.memory.is_empty()))
+    }
+
+    /// True if the way of a lost item breaks off at a wire to this target.
+    pub(super) fn misses(&self, wiring: &Wiring, target: WireTarget) -> bool {
+        self.missed.iter().any(|wire| wiring.wires[*wire].target == target)
+    }
+}
+
+impl Line {
+    /// True if its detail is a warning: "a second time".
+    pub(super) fn is_marked(&self) -> bool {
+        matches!(self.look, Look::Refused | Look::Missing | Look::Wrong)
+    }
+}
+
+impl InstanceState {
+    /// True if its status says no more than the items in its memory do.
+    pub fn has_usual_status(&self, language: Language) -> bool {
+        let usual = [texts::in_memory, texts::memory_wiped, texts::is_busy];
+        usual.iter().any(|text| text(language) == self.status.text)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The state of a service's instances at the play head.
 
 use super::PicturedRun;
-use super::scene::{InstanceState, Line, Look, Now, Remark};
+use super::scene::{InstanceState, Line, Look, Now, Remark, is_on_message_after};
 use super::wiring::{INSTANCES_MAX, Node};
 use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
@@ -171,9 +171,7 @@ impl<'a> Now<'a> {
 
     /// True if after the event `last` the instance still works on a message whose lease has ended.
     fn has_lost_its_lease(&self, id: InstanceId, last: EventId) -> bool {
-        let is_at_work = |pass: &&Pass| {
-            pass.instance == id && pass.message.is_some() && pass.began_by <= Some(last) && pass.outlasts(last)
-        };
+        let is_at_work = |pass: &&Pass| pass.instance == id && is_on_message_after(pass, last);
         let passes = self.run.trace.history().passes.iter();
         passes.filter(is_at_work).take(INSTANCES_MAX).any(|pass| {
             let trace = self.run.trace;

@@ -1,11 +1,12 @@
 //! Boxes, wires and columns of a program.
 
+use super::cards::Flow;
+use super::columns::Columns;
+use super::wires::{self, Wire, WireTarget};
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::model::program::product::{self, Product};
-use crate::model::program::{InstanceId, Instruction, Party, Program, Relation, Request, Service, TriggerKind};
-use crate::model::sql::Statement;
-use std::collections::BTreeMap;
+use crate::model::program::{InstanceId, Party, Program, Relation};
 use std::ops::Range;
 
 /// Instances of a service that get a box each.
@@ -36,23 +37,22 @@ pub(super) struct Node {
     pub column: usize,
 }
 
-/// The far end of a service's wire.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum WireTarget {
-    Relation(Relation),
-    Service(u16),
-}
+impl Node {
+    /// "Payment ×2".
+    pub fn name_with_count(&self) -> String {
+        match self.instances.len() {
+            0 | 1 => self.name.clone(),
+            count => format!("{} ×{count}", self.name),
+        }
+    }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Wire {
-    pub service: u16,
-    pub target: WireTarget,
-    /// The service gets its work from there.
-    pub is_inward: bool,
-    /// The service sends its requests there.
-    pub is_outward: bool,
-    /// "publish".
-    pub label: &'static str,
+    /// "#2 ", to stand before a word about this instance; empty for the only one.
+    pub fn number_of(&self, instance: InstanceId) -> String {
+        match self.instances.len() {
+            0 | 1 => String::new(),
+            _ => format!("#{} ", instance - self.instances.start + 1),
+        }
+    }
 }
 
 /// The boxes of a program, and the wires between them.
@@ -61,21 +61,21 @@ pub struct Wiring {
     /// In the order in which the work reaches them.
     pub(super) nodes: Vec<Node>,
     pub(super) wires: Vec<Wire>,
+    /// The same program as cards.
+    pub(super) flow: Flow,
     pub(super) is_excerpt: bool,
 }
 
 impl Wiring {
     pub fn of(program: &Program, language: Language) -> Wiring {
-        let mut wires = Vec::new();
-        for (number, service) in (0..).zip(&program.services) {
-            add_wires(program, (number, service), language, &mut wires);
-        }
+        let wires = wires::wires(program, language);
         let columns = columns(program, &wires).into_iter();
         let nodes = columns
             .map(|(party, column)| node(program, party, column, language))
             .collect();
         Wiring {
             nodes,
+            flow: Flow::of(program, &wires),
             wires,
             is_excerpt: false,
         }
@@ -93,6 +93,22 @@ impl Wiring {
 
     pub(super) fn relations(&self) -> impl Iterator<Item = &(Relation, String)> {
         self.nodes.iter().flat_map(|node| &node.relations)
+    }
+
+    pub(super) fn node(&self, party: Party) -> &Node {
+        let node = self.nodes.iter().find(|node| node.party == party);
+        node.expect("each party of the program has a node")
+    }
+
+    pub(super) fn name_of(&self, relation: Relation) -> &str {
+        let found = self.relations().find(|(other, _)| *other == relation);
+        found.map_or("", |(_, name)| name)
+    }
+
+    /// "Kafka", for a broker with the rules of a product.
+    pub(super) fn product_of(&self, party: Party) -> Option<&'static str> {
+        let node = self.node(party);
+        node.has_product.then_some(node.kind)
     }
 
     pub(super) fn node_of(&self, target: WireTarget) -> Option<usize> {
@@ -177,182 +193,32 @@ fn owner(program: &Program, target: WireTarget) -> Party {
     }
 }
 
-fn add_wires(program: &Program, (number, service): (u16, &Service), language: Language, wires: &mut Vec<Wire>) {
-    let mut add = |target: WireTarget, is_inward: bool, is_new_work: bool, label: &'static str| {
-        match wires
-            .iter_mut()
-            .find(|wire| (wire.service, wire.target) == (number, target))
-        {
-            // An ack or a mark uses the wire that the work came by.
-            Some(wire) if is_new_work && !wire.is_inward => wire.label = label,
-            Some(wire) => wire.is_outward |= is_new_work,
-            None => wires.push(Wire {
-                service: number,
-                target,
-                is_inward,
-                is_outward: !is_inward,
-                label,
-            }),
-        }
-    };
-    for (index, trigger) in (0..).zip(&service.triggers) {
-        let (source, label) = match trigger.kind {
-            TriggerKind::Receive { queue, .. } => {
-                let label = match program.settings.intake(number, index) {
-                    intake if intake.batch.is_some() => texts::wire_batch(language),
-                    intake if intake.handlers > 1 => texts::wire_parallel(language),
-                    _ => texts::wire_deliver(language),
-                };
-                (Some(Relation::Queue(queue)), label)
-            }
-            TriggerKind::Follow { database, table, .. } => {
-                (Some(Relation::Table { database, table }), texts::wire_follow(language))
-            }
-            TriggerKind::Every(_) => (
-                polled(&service.code[trigger.entry as usize..]),
-                texts::wire_poll(language),
-            ),
-            _ => continue,
-        };
-        source
-            .into_iter()
-            .for_each(|source| add(WireTarget::Relation(source), true, false, label));
-    }
-    for (_, _, request) in service.requests() {
-        let (label, is_new_work) = match request {
-            Request::Sql { statement, .. } => match statement.main() {
-                Statement::Insert(_) => (texts::wire_insert(language), true),
-                Statement::Update(_) => (texts::wire_update(language), false),
-                Statement::Delete(_) => (texts::wire_delete(language), false),
-                _ => (texts::wire_select(language), false),
-            },
-            Request::Publish { .. } | Request::Redrive { .. } => (texts::wire_publish(language), true),
-            _ => (texts::wire_call(language), true),
-        };
-        let own = targets(program, request)
-            .into_iter()
-            .filter(|target| *target != WireTarget::Service(number));
-        own.for_each(|target| add(target, false, is_new_work, label));
-    }
-}
-
-/// Returns the table that the first statement of a pass reads.
-fn polled(code: &[Instruction]) -> Option<Relation> {
-    code.iter()
-        .take_while(|instruction| **instruction != Instruction::Done)
-        .find_map(|instruction| match instruction {
-            Instruction::Step {
-                request: Request::Sql {
-                    database, statement, ..
-                },
-                into: Some(_),
-                ..
-            } => Some(Relation::Table {
-                database: *database,
-                table: *statement.tables_read().first()?,
-            }),
-            _ => None,
-        })
-}
-
-/// Returns the relations or the service that a request goes to, written tables first.
-pub(super) fn targets(program: &Program, request: &Request) -> Vec<WireTarget> {
-    let mut relations = program.written_by(request);
-    match *request {
-        Request::Sql {
-            database,
-            ref statement,
-            ..
-        } => {
-            relations.extend(
-                statement
-                    .tables_read()
-                    .into_iter()
-                    .map(|table| Relation::Table { database, table }),
-            );
-        }
-        Request::Redrive { to, .. } => relations.push(Relation::Queue(to)),
-        Request::CallService { service, .. } => return vec![WireTarget::Service(service)],
-        _ => {}
-    }
-    relations.into_iter().map(WireTarget::Relation).collect()
-}
-
-/// Returns each party with its longest way from a start, in the order of a walk along the wires. A wire that closes a circle is left out.
+/// Returns each party with its column, in the order of a walk along the wires.
 fn columns(program: &Program, wires: &[Wire]) -> Vec<(Party, usize)> {
-    let mut next: BTreeMap<Party, Vec<Party>> = BTreeMap::new();
+    let parties: Vec<Party> = program.parties().map(|(party, _)| party).collect();
+    let index_of = |party: Party| parties.iter().position(|other| *other == party).unwrap_or_default();
+    let mut next = vec![Vec::new(); parties.len()];
+    let mut is_wired = Vec::from_iter(parties.iter().map(|party| matches!(party, Party::Service(_))));
     for wire in wires {
-        let (service, other) = (Party::Service(wire.service), owner(program, wire.target));
-        next.entry(service)
-            .or_default()
-            .extend(wire.is_outward.then_some(other));
-        next.entry(other).or_default().extend(wire.is_inward.then_some(service));
+        let service = index_of(Party::Service(wire.service));
+        let other = index_of(owner(program, wire.target));
+        next[service].extend(wire.is_outward.then_some(other));
+        next[other].extend(wire.is_inward.then_some(service));
+        is_wired[other] = true;
     }
-    let is_called = |party: &Party| next.values().flatten().any(|other| other == party);
-    let starts = |party: &Party| match party {
-        Party::Service(service) => {
-            let mut triggers = program.services[usize::from(*service)].triggers.iter();
-            triggers.any(|trigger| matches!(trigger.kind, TriggerKind::At { .. }))
-        }
+    let is_start = |index: &usize| match parties[*index] {
+        Party::Service(service) => wires::is_start(&program.services[usize::from(service)]),
         _ => false,
     };
-    let all: Vec<Party> = program.parties().map(|(party, _)| party).collect();
-    let wired = || {
-        all.iter()
-            .filter(|party| next.contains_key(party) || matches!(party, Party::Service(_)))
-    };
-    let (mut reached, mut finished) = (Vec::new(), Vec::new());
-    for root in wired()
-        .filter(|party| starts(party))
-        .chain(wired().filter(|party| !is_called(party)))
-        .chain(wired())
-    {
-        // Depth first, without recursion: a text can have a long chain of services.
-        let mut path = Vec::from_iter((!reached.contains(root)).then_some(*root));
-        reached.extend(&path);
-        while let Some(party) = path.last() {
-            match next
-                .get(party)
-                .into_iter()
-                .flatten()
-                .find(|other| !reached.contains(*other))
-            {
-                Some(other) => {
-                    reached.push(*other);
-                    path.push(*other);
-                }
-                None => finished.extend(path.pop()),
-            }
-        }
-    }
-    let mut columns: BTreeMap<Party, usize> = BTreeMap::new();
-    for (position, party) in finished.iter().enumerate().rev() {
-        let own = *columns.entry(*party).or_default();
-        for other in next
-            .get(party)
-            .into_iter()
-            .flatten()
-            .filter(|other| finished[..position].contains(other))
-        {
-            let column = columns.entry(*other).or_default();
-            *column = (*column).max(own + 1);
-        }
-    }
-    // A party that only feeds others stands right before them, not at the far left.
-    for party in &finished {
-        let is_fed = columns[party] > 0;
-        let first = next.get(party).into_iter().flatten().map(|other| columns[other]).min();
-        columns.extend(first.filter(|_| !is_fed).map(|first| (*party, first.saturating_sub(1))));
-    }
-    let last = columns.values().copied().max().unwrap_or_default();
-    let unwired: Vec<Party> = all.iter().copied().filter(|party| !reached.contains(party)).collect();
+    let wired = Vec::from_iter((0..parties.len()).filter(|index| is_wired[*index]));
+    let starts = Vec::from_iter((0..parties.len()).filter(is_start));
+    let Columns { mut reached, of_box } = Columns::of(&next, &wired, &starts);
+
     // Stores at the end of a flow keep their order whichever step comes first: outside parties on top, as on the timeline.
-    let is_end = |party: &Party| !matches!(party, Party::Service(_)) && next.get(party).is_none_or(Vec::is_empty);
-    for ends in reached.chunk_by_mut(|one, other| is_end(one) && is_end(other) && columns[one] == columns[other]) {
-        ends.sort_shared_by_key(|party| (!matches!(party, Party::Outside(_)), *party));
+    let is_end = |index: &usize| !matches!(parties[*index], Party::Service(_)) && next[*index].is_empty();
+    for ends in reached.chunk_by_mut(|one, other| is_end(one) && is_end(other) && of_box[*one] == of_box[*other]) {
+        ends.sort_shared_by_key(|index| (!matches!(parties[*index], Party::Outside(_)), parties[*index]));
     }
-    let placed = reached.into_iter().chain(unwired);
-    placed
-        .map(|party| (party, columns.get(&party).copied().unwrap_or(last)))
-        .collect()
+    reached.extend((0..parties.len()).filter(|index| !is_wired[*index]));
+    reached.iter().map(|index| (parties[*index], of_box[*index])).collect()
 }

@@ -82,11 +82,14 @@ fn system(
     let wiring = run.wiring();
     let (room, height) = (Room::of(run, &wiring), (bottom - top).max(1));
     // Columns, as on the page, win against the zigzag unless that is a third larger.
-    let widths = SCALES
-        .into_iter()
-        .chain([90, 80, 70])
-        .map(|scale| (WIDTH - MARGIN) * 100 / scale);
-    let layouts = widths.map(|width| Layout::of(&wiring, &room, width));
+    let has_cards = Layout::takes_cards(&wiring, &room);
+    let layouts = SCALES.into_iter().chain([90, 80, 70]).map(|scale| {
+        let width = (WIDTH - MARGIN) * 100 / scale;
+        match has_cards {
+            true => Layout::within(&wiring, &room, width, (height - 8) * 100 / scale),
+            false => Layout::of(&wiring, &room, width),
+        }
+    });
     let scale =
         |layout: &Layout| ((WIDTH - MARGIN) * 100 / layout.width).min((height - 8) * 100 / layout.height.max(1));
     let Some(layout) = layouts.max_by_key(|layout| scale(layout) * if layout.is_upright { 3 } else { 4 }) else {

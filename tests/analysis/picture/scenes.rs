@@ -156,8 +156,10 @@ fn every_preset_has_boxes_apart_whole_texts_and_its_breach_in_sight() {
             // The page draws a zigzag down to three quarters of its size. Beyond that it scrolls, which a story must not.
             let is_story = PATTERNS.iter().any(|pattern| pattern.stories.contains(&id));
             let is_small = layout.is_upright && (!is_story || layout.width * 75 <= 352 * 100);
+            // Cards keep the size of their type, and so scroll in a narrow room.
+            let has_cards = run.scenario.program.services.len() >= 4;
             check(
-                layout.width == width || is_small && width < 1000,
+                layout.width == width || (is_small || has_cards) && width < 1000,
                 &format!("{} wide", layout.width),
             );
             let scene = Scene::of(

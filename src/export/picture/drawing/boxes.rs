@@ -182,17 +182,24 @@ pub fn tag(pen: &mut Pen, text: &str, frame: Frame, raised: i32) {
     );
 }
 
-/// Begins the box of a store. `icon` is the distance of its icon from the corner.
-pub fn store_frame(pen: &mut Pen, party: Party, frame: Frame, is_down: bool, icon: (i32, i32)) {
-    let (drawing, radius, fill) = match party {
-        Party::Database(_) => (DATABASE, 10, "together"),
-        Party::Broker(_) => (BROKER, 10, "together"),
-        _ => (OUTSIDE, 1, "surface"),
+/// Begins the box of a store. `inset` is the distance of its icon from the corner.
+pub fn store_frame(pen: &mut Pen, party: Party, frame: Frame, is_down: bool, inset: (i32, i32)) {
+    let (radius, fill) = match party {
+        Party::Database(_) | Party::Broker(_) => (10, "together"),
+        _ => (1, "surface"),
     };
     pen.open("picture-box", &[], "");
     pen.rect(frame, radius, fill, Some(("line-strong", 1.25, is_down)));
-    let path = format!("M{} {}{drawing}", frame.x + icon.0, frame.y + icon.1);
-    pen.stroke(&path, "muted", 1.25, false);
+    icon(pen, party, (frame.x + inset.0, frame.y + inset.1));
+}
+
+pub fn icon(pen: &mut Pen, party: Party, (x, y): (i32, i32)) {
+    let drawing = match party {
+        Party::Database(_) => DATABASE,
+        Party::Broker(_) => BROKER,
+        _ => OUTSIDE,
+    };
+    pen.stroke(&format!("M{x} {y}{drawing}"), "muted", 1.25, false);
 }
 
 fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, scene: &Scene, language: Language) {

@@ -9,21 +9,19 @@ use crate::export::picture::layout::zigzag::{
 };
 use crate::export::picture::layout::{Frame, Layout, PlacedNode};
 use crate::export::picture::room::RelationRoom;
-use crate::export::picture::scene::{Contents, InstanceState, Line, Look, Scene};
+use crate::export::picture::scene::{Contents, InstanceState, Line, Scene};
 use crate::export::picture::wiring::Node;
 use crate::export::text_width::{bold, plain};
 use crate::model::program::Party;
 
 pub fn draw(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, scene: &Scene, language: Language) {
-    let instances = || scene.instances.range(node.instances.clone()).map(|(_, state)| state);
     match (node.party, placed.parts.as_slice()) {
         (_, []) => {}
         // The shared box of many instances shows the one that matters now.
         (Party::Service(_), [frame]) => {
-            let shown = instances().min_by_key(|own| (!own.is_acting, own.tag.is_none(), own.memory.is_empty()));
-            shown
-                .into_iter()
-                .for_each(|state| instance(pen, state, *frame, language));
+            if let Some(state) = scene.foremost(node) {
+                instance(pen, state, *frame, language);
+            }
             if node.instances.len() > 1 {
                 edge_note(pen, &format!("× {}", node.instances.len()), below_rows(*frame));
             }
@@ -31,7 +29,7 @@ pub fn draw(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout
         (Party::Service(_), frames) => {
             let Frame { x, y, width, height } = placed.frame;
             pen.rect(Frame::new(x - 2, y - 2, width + 4, height + 4), 10, "line", None);
-            for (state, frame) in instances().zip(frames) {
+            for ((_, state), frame) in scene.instances_of(node).zip(frames) {
                 instance(pen, state, *frame, language);
             }
         }
@@ -43,9 +41,7 @@ fn instance(pen: &mut Pen, state: &InstanceState, frame: Frame, language: Langua
     let (x, room) = (frame.x + INSET + TEXT_INSET, frame.width - 2 * (INSET + TEXT_INSET));
     service_frame(pen, frame, state.is_acting);
     let status = &state.status;
-    let is_usual = [texts::in_memory, texts::memory_wiped, texts::is_busy]
-        .map(|text| text(language))
-        .contains(&&*status.text);
+    let is_usual = state.has_usual_status(language);
     let is_bare = is_usual && state.memory.is_empty() && state.variable.is_empty();
     let name = (frame.x + frame.width / 2, frame.y + if is_bare { 25 } else { 17 });
     pen.text(name, Anchor::Middle, TextStyle::Bold, "text", &state.name, room);
@@ -125,14 +121,13 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
 /// Draws rows and notes. A value that does not fit beside its key stands below it, as far as there is room; warnings get it first.
 fn rows(pen: &mut Pen, (lines, contents): (&[Line], &Contents), room: RelationRoom, frame: Frame) {
     let (x, width) = (frame.x + INSET, frame.width - 2 * INSET);
-    let is_warning = |own: &Line| matches!(own.look, Look::Refused | Look::Missing | Look::Wrong);
-    let is_long = |own: &Line| !own.detail.is_empty() && !fits_one_line(&own.key, &own.detail, is_warning(own), width);
+    let is_long = |own: &Line| !own.detail.is_empty() && !fits_one_line(&own.key, &own.detail, own.is_marked(), width);
     let notes = &contents.notes[..contents.notes.len().min(room.notes)];
     let mut spare = (frame.height - lines.len() as i32 * ROW - notes.len() as i32 * NOTE) / VALUE;
     let mut is_high = vec![false; lines.len()];
     for wants_warning in [true, false] {
         for (index, own) in lines.iter().enumerate() {
-            if is_warning(own) == wants_warning && (wants_warning || room.has_state) && is_long(own) && spare > 0 {
+            if own.is_marked() == wants_warning && (wants_warning || room.has_state) && is_long(own) && spare > 0 {
                 (is_high[index], spare) = (true, spare - 1);
             }
         }

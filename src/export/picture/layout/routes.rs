@@ -2,7 +2,8 @@
 
 use super::{Frame, GAP, Layout, ROW, TITLE};
 use crate::base::sorting::SharedSort;
-use crate::export::picture::wiring::{WireTarget, Wiring};
+use crate::export::picture::wires::WireTarget;
+use crate::export::picture::wiring::Wiring;
 use crate::model::program::{InstanceId, Relation};
 use std::ops::Range;
 
@@ -11,7 +12,7 @@ const LANE: i32 = 5;
 /// Wires below the boxes that get a lane of their own.
 const LANES_MAX: i32 = 4;
 
-type RoutePoint = (i32, i32);
+pub type RoutePoint = (i32, i32);
 
 /// A wire of a service. Its instances share it: the wires of two instances to two stores would cross.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,47 +20,45 @@ pub struct Route {
     /// Index into the wires.
     pub wire: usize,
     pub instances: Range<InstanceId>,
-    /// From the service to the target. Two points are joined by a curve, more by straight lines.
+    /// From the service to the target.
     pub points: Vec<RoutePoint>,
     /// Drawn only while it is in use: in a zigzag, the wires to the tables of one database have the same way.
     pub is_spare: bool,
 }
 
-impl Route {
-    /// Returns its SVG path, from the service to the target or back.
-    pub fn path(&self, is_inward: bool) -> String {
-        let mut points = self.points.clone();
-        if is_inward {
-            points.reverse();
-        }
-        if let [(x1, y1), (x2, y2)] = points[..] {
-            let middle = (x1 + x2) / 2;
-            return format!("M{x1} {y1}C{middle} {y1} {middle} {y2} {x2} {y2}");
-        }
-        let corners: Vec<String> = points.iter().map(|(x, y)| format!("{x} {y}")).collect();
-        format!("M{}", corners.join("L"))
+/// Returns the SVG path of a wire or arrow. Two points are joined by a curve, more by straight lines.
+pub fn path(points: &[RoutePoint], is_backwards: bool) -> String {
+    let mut points = points.to_vec();
+    if is_backwards {
+        points.reverse();
     }
+    if let [(x1, y1), (x2, y2)] = points[..] {
+        let middle = (x1 + x2) / 2;
+        return format!("M{x1} {y1}C{middle} {y1} {middle} {y2} {x2} {y2}");
+    }
+    let corners: Vec<String> = points.iter().map(|(x, y)| format!("{x} {y}")).collect();
+    format!("M{}", corners.join("L"))
+}
 
-    /// Returns the path of the arrowhead at the target, or at the service.
-    pub fn head(&self, is_inward: bool) -> String {
-        let last = self.points.len() - 1;
-        let ((x, y), before) = match is_inward {
-            true => (self.points[0], self.points[1]),
-            false => (self.points[last], self.points[last - 1]),
-        };
-        // A curve ends level.
-        let is_level = self.points.len() == 2 && x != before.0;
-        let (along, down) = (x - before.0, if is_level { 0 } else { y - before.1 });
-        let length = (along * along + down * down).isqrt().max(1);
-        let corner = |side: i32| {
-            (
-                x + (4 * side * down - 7 * along) / length,
-                y - (4 * side * along + 7 * down) / length,
-            )
-        };
-        let ((x1, y1), (x2, y2)) = (corner(1), corner(-1));
-        format!("M{x} {y}L{x1} {y1}L{x2} {y2}z")
-    }
+/// Returns the path of the arrowhead at the last point, or at the first.
+pub fn arrowhead(points: &[RoutePoint], is_backwards: bool) -> String {
+    let last = points.len() - 1;
+    let ((x, y), before) = match is_backwards {
+        true => (points[0], points[1]),
+        false => (points[last], points[last - 1]),
+    };
+    // A curve ends level.
+    let is_level = points.len() == 2 && x != before.0;
+    let (along, down) = (x - before.0, if is_level { 0 } else { y - before.1 });
+    let length = (along * along + down * down).isqrt().max(1);
+    let corner = |side: i32| {
+        (
+            x + (4 * side * down - 7 * along) / length,
+            y - (4 * side * along + 7 * down) / length,
+        )
+    };
+    let ((x1, y1), (x2, y2)) = (corner(1), corner(-1));
+    format!("M{x} {y}L{x1} {y1}L{x2} {y2}z")
 }
 
 /// The ends of a route before it has a way.

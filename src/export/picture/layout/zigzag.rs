@@ -1,11 +1,11 @@
 //! The layout for programs whose columns are too wide: the services in one row, their stores in a row below, and the wires in a zigzag
-//! between them; those of a larger system in a `channel`. It is wider than its room if the boxes cannot be narrower.
+//! between them. It is wider than its room if the boxes cannot be narrower.
 
-use super::channel::Channel;
 use super::{Frame, Layout, MARGIN, PlacedNode, Route, SMALLEST_PERCENT};
 use crate::base::sorting::SharedSort;
 use crate::export::picture::room::{LINE_PADDING, ROWS_MAX, RelationRoom, Room, ServiceRoom, VALUE_GAP};
-use crate::export::picture::wiring::{Node, WireTarget, Wiring};
+use crate::export::picture::wires::WireTarget;
+use crate::export::picture::wiring::{Node, Wiring};
 use crate::export::text_width::{bold, plain};
 use crate::model::program::{InstanceId, Party, Relation};
 use std::collections::BTreeMap;
@@ -25,8 +25,6 @@ const SERVICE: i32 = 40;
 /// Between the two rows, and between two boxes at least.
 const CHANNEL: i32 = 20;
 const GAP: i32 = 5;
-/// From this many services on, straight wires would merge.
-const CHANNEL_SERVICES: usize = 4;
 /// Spare width that a box takes at most.
 const GROWTH_MAX: i32 = 56;
 /// The height that a phone has for the picture.
@@ -43,14 +41,7 @@ pub(super) fn layout(wiring: &Wiring, room: &Room, width: i32, height: i32) -> L
     // A relation without room stays empty during the whole run.
     let is_used = |(relation, _): &(Relation, String)| room.relations[relation].rows > 0;
     stores.retain(|node| wiring.nodes[*node].relations.iter().any(is_used));
-    let mut channel = (services.len() >= CHANNEL_SERVICES).then(|| Channel::new(wiring, room));
-    let beside = Vec::from_iter(
-        stores
-            .iter()
-            .map(|node| channel.as_ref().map_or((0, 0), |channel| channel.room_beside(*node))),
-    );
-    let all_beside: i32 = beside.iter().map(|(left, right)| left + right).sum();
-    let mut rooms = narrowed(wiring, room, &stores, width - all_beside);
+    let mut rooms = narrowed(wiring, room, &stores, width);
     let service_room = |node: &Node| match node.party {
         Party::Service(service) => room.services[&service],
         _ => ServiceRoom::default(),
@@ -63,8 +54,7 @@ pub(super) fn layout(wiring: &Wiring, room: &Room, width: i32, height: i32) -> L
     let above: Vec<i32> = services.iter().map(least).collect();
     let below: Vec<i32> = stores
         .iter()
-        .zip(&beside)
-        .map(|(node, (left, right))| left + store_width(&wiring.nodes[*node], &rooms) + right)
+        .map(|node| store_width(&wiring.nodes[*node], &rooms))
         .collect();
     let width = width.max(total(&above)).max(total(&below));
 
@@ -80,14 +70,9 @@ pub(super) fn layout(wiring: &Wiring, room: &Room, width: i32, height: i32) -> L
             parts: (0..count).map(part).collect(),
         };
     }
-    for ((node, (left, right)), (x, width)) in stores.iter().zip(beside).zip(spread(&below, width)) {
-        nodes[*node].frame = Frame::new(x + left, 0, width - left - right, 0);
-    }
 
-    let channel_height = channel.as_mut().map_or(0, |channel| channel.place(&nodes));
-    let top = MARGIN + service_height + CHANNEL.max(channel_height);
-    for node in &stores {
-        let Frame { x, width, .. } = nodes[*node].frame;
+    let top = MARGIN + service_height + CHANNEL;
+    for (node, (x, width)) in stores.iter().zip(spread(&below, width)) {
         let lowest = height.min(HEIGHT_MAX) - top - INSET;
         let highest = height.saturating_mul(100) / SMALLEST_PERCENT - top - 2 * INSET;
         nodes[*node] = folded_store(&wiring.nodes[*node], &mut rooms, width, (lowest, highest)).moved(x, top);
@@ -98,10 +83,9 @@ pub(super) fn layout(wiring: &Wiring, room: &Room, width: i32, height: i32) -> L
         // The count of an outside party stands on its lower edge.
         height: bottom.max(top - CHANNEL / 2) + 2 * INSET,
         is_upright: true,
-        routes: match channel {
-            Some(channel) => channel.routes(wiring, &nodes),
-            None => routes(wiring, &nodes),
-        },
+        has_cards: false,
+        routes: routes(wiring, &nodes),
+        arrows: Vec::new(),
         nodes,
         rooms,
     }

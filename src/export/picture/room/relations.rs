@@ -7,7 +7,7 @@ use crate::analysis::story::{Breach, BreachKind};
 use crate::base::texts::{self, rough_duration};
 use crate::base::value::Millis;
 use crate::export::picture::contents::OFFSETS_MAX;
-use crate::export::picture::wiring::{Wire, WireTarget};
+use crate::export::picture::wires::{Wire, WireTarget};
 use crate::export::picture::{PicturedRun, Wiring};
 use crate::export::text_width::{bold, plain};
 use crate::model::program::{PromiseScope, Relation, Request};
@@ -26,6 +26,8 @@ const WIDE_OFFSET: u32 = 10;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RelationRoom {
     pub rows: usize,
+    /// The part of them that this run fills. The others are for what a moved fault can bring.
+    pub filled_rows: usize,
     /// Rows that are kept if the picture is too high; 0 for a relation that may fold to its name.
     pub rows_min: usize,
     pub notes: usize,
@@ -33,10 +35,21 @@ pub struct RelationRoom {
     pub breaches: usize,
     /// Its entries have a state, which is never left out.
     pub has_state: bool,
+    /// A step of the run reads or writes one of its entries.
+    pub is_used: bool,
+    /// A promise counts its entries.
+    pub has_effects: bool,
+    pub has_wrong_total: bool,
+    /// An entry is one too many, or out of its order. It is understood beside the one that was there first.
+    pub has_wrong_entry: bool,
     pub widths: Widths,
+    /// Width of "+11" on a card, for the entries that have no row.
+    pub count_width: i32,
     /// Set by the layout: the width of the form that it has chosen, and whether that is the stacked one.
     pub width: i32,
     pub is_stacked: bool,
+    /// Set by the layout of cards: its one row stands beside its name.
+    pub is_one_line: bool,
 }
 
 impl RelationRoom {
@@ -52,6 +65,7 @@ impl RelationRoom {
         };
         measure.entries();
         measure.rows();
+        measure.count();
         match relation {
             Relation::Outside(outside) => measure.outside_party(outside),
             Relation::Queue(queue) if measure.room.rows > 0 => {
@@ -72,11 +86,21 @@ impl RelationRoom {
         self.rows_min = 2;
     }
 
+    /// The rows that tell its harm.
+    pub fn harmed_rows(&self) -> usize {
+        self.rows.min(self.breaches + usize::from(self.has_wrong_entry))
+    }
+
     pub(super) fn include(&mut self, other: &RelationRoom) {
         self.rows = self.rows.max(other.rows);
+        self.filled_rows = self.filled_rows.max(other.filled_rows);
         self.rows_min = self.rows_min.max(other.rows_min);
         self.notes = self.notes.max(other.notes);
         self.breaches = self.breaches.max(other.breaches);
+        self.is_used |= other.is_used;
+        self.has_wrong_total |= other.has_wrong_total;
+        self.has_wrong_entry |= other.has_wrong_entry;
+        self.count_width = self.count_width.max(other.count_width);
         self.widths.include(other.widths);
     }
 }
@@ -121,6 +145,8 @@ impl RelationMeasure<'_, '_> {
             self.key_width = widest_key(run).unwrap_or(USUAL_KEY);
         }
         widths.fit_row(self.key_width, 0);
+        widths.least_row = self.key_width;
+        self.room.is_used = journeys.hops().iter().any(|hop| hop.entry.relation == relation);
         self.room.has_state = has_state || matches!(relation, Relation::Queue(_));
     }
 
@@ -136,6 +162,14 @@ impl RelationMeasure<'_, '_> {
         };
         let can_get_rows = self.wires().any(|wire| wire.is_outward);
         self.room.rows = at_once.max(usize::from(can_get_rows)).min(ROWS_MAX);
+        self.room.filled_rows = self.room.rows;
+    }
+
+    fn count(&mut self) {
+        let entries = self.run.trace.last.facts(self.relation).len();
+        if entries > 1 {
+            self.room.count_width = plain(&format!(" +{entries}"));
+        }
     }
 
     /// The most messages that a queue has at one time. Each counts until its first `ack`.
@@ -260,6 +294,9 @@ impl RelationMeasure<'_, '_> {
         let language = self.run.language;
         let words = bold(texts::breach_missing(language)).max(bold(texts::breach_second(language)));
         self.room.widths.fit_row(self.key_width, words);
+        self.room.widths.fit_mark(0, words);
+        self.room.has_effects = true;
+        self.room.count_width = self.room.count_width.max(plain(" +1"));
         self.room.rows = self.room.rows.max(2);
         if self.run.followed.is_some() {
             self.room.keep_pair_of_rows();
@@ -276,7 +313,10 @@ impl RelationMeasure<'_, '_> {
             let key = run.journeys.spelled(&breach.label, &breach.items, run.language);
             room.widths
                 .fit_row(line_width(&key, 0) + further_losses, bold(&breach.words));
+            room.widths.fit_mark(bold(&key) + further_losses, bold(&breach.words));
             room.breaches += 1;
+            room.has_wrong_total |= breach.kind == BreachKind::Total;
+            room.has_wrong_entry |= breach.kind == BreachKind::Wrong;
             room.rows = room.rows.max(1);
             match breach.kind {
                 BreachKind::Wrong => room.rows_min = 2,

@@ -3,8 +3,9 @@
 use super::widths::{LINE_PADDING, RING, line_width};
 use super::{MEASURED_MAX, widest_key};
 use crate::base::texts;
+use crate::engine::simulation::trace::EventKind;
 use crate::export::picture::PicturedRun;
-use crate::export::picture::scene::is_slow;
+use crate::export::picture::scene::{is_on_message_after, is_slow};
 use crate::export::picture::wiring::Node;
 use crate::export::text_width::{bold, heading, plain};
 use crate::model::program::{Program, Service, TriggerKind};
@@ -24,6 +25,9 @@ pub struct ServiceRoom {
     pub brief: i32,
     /// The widest tag, which may also use the padding of a small box.
     pub tag: i32,
+    /// On a card: the first item in its memory with the number of the others, and the note below its line; 0 if it needs none.
+    pub item: i32,
+    pub note: i32,
     /// It has a variable that outlives a pass.
     pub has_variable: bool,
 }
@@ -35,6 +39,7 @@ impl ServiceRoom {
         let last_name = program.instance_name(node.instances.end.saturating_sub(1));
         let key = widest_key(run).unwrap_or(0);
         let tag = bold(texts::tag_restarted(language)).max(bold(texts::tag_recovered(language)));
+        let items = run.followed.as_ref().map_or(run.journeys.items().len(), Vec::len);
 
         let mut room = ServiceRoom {
             // The lines of a shared box have only the number of their instance.
@@ -47,32 +52,46 @@ impl ServiceRoom {
             memory: key.max(line_width(texts::memory_nothing(language), 0)),
             brief: bold(&last_name).max(key - 2 * LINE_PADDING),
             tag,
+            item: key + if items > 1 { bold(&format!(" +{items}")) } else { 0 },
+            note: 0,
             has_variable: !service.memory.is_empty(),
         };
-        room.fit_status(widest_wait(run, node));
+        room.fit_note(widest_wait(run, node));
         if has_leases(service, program) {
             let words = bold(texts::own_lease_ended(language));
-            room.fit_status(words);
+            match outlasts_a_lease(run, node) {
+                true => room.fit_note(words),
+                false => room.fit_status(words),
+            }
             room.status = room.status.max(RING + words);
         }
         if let Some((name, _)) = service.memory.first() {
             let variable = plain(&texts::list_length(language, &LIST_LENGTH, name));
             room.name = room.name.max(variable);
             room.brief = room.brief.max(variable);
+            room.note = room.note.max(variable);
         }
         room
     }
 
     /// Makes room for words that both the large and the small box have.
-    pub(super) fn fit_status(&mut self, width: i32) {
+    fn fit_status(&mut self, width: i32) {
         self.status = self.status.max(width);
         self.brief = self.brief.max(width);
+    }
+
+    /// Makes room for words that this run has. Only those are worth a further line in a card.
+    pub(super) fn fit_note(&mut self, width: i32) {
+        self.fit_status(width);
+        self.note = self.note.max(width);
     }
 
     pub(super) fn include(&mut self, other: &ServiceRoom) {
         self.status = self.status.max(other.status);
         self.memory = self.memory.max(other.memory);
         self.brief = self.brief.max(other.brief);
+        self.item = self.item.max(other.item);
+        self.note = self.note.max(other.note);
     }
 }
 
@@ -83,6 +102,16 @@ fn widest_wait(run: &PicturedRun<'_>, node: &Node) -> i32 {
     let slow = of_service.filter(|(_, event)| is_slow(event));
     let requests = slow.filter_map(|(id, _)| run.trace.request(id));
     requests.map(|request| plain(&run.waiting(request))).max().unwrap_or(0)
+}
+
+/// True if a lease ends while an instance of the service works on a message.
+fn outlasts_a_lease(run: &PicturedRun<'_>, node: &Node) -> bool {
+    let events = (0..).zip(&run.trace.events);
+    let ends = events.filter(|(_, event)| matches!(event.kind, EventKind::LeaseEnded { .. }));
+    ends.take(MEASURED_MAX).any(|(end, _)| {
+        let mut passes = run.trace.history().passes.iter();
+        passes.any(|pass| node.instances.contains(&pass.instance) && is_on_message_after(pass, end))
+    })
 }
 
 fn has_leases(service: &Service, program: &Program) -> bool {

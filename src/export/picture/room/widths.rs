@@ -25,6 +25,8 @@ pub struct Widths {
     pub folded: i32,
     /// The name and the notes. No form with rows is narrower.
     pub titles: i32,
+    /// A row of a card. It has its key, or the words of a mark that a moved fault can bring, or both for a breach of this run.
+    pub least_row: i32,
 }
 
 impl Widths {
@@ -32,6 +34,11 @@ impl Widths {
     pub fn fit_row(&mut self, key: i32, words: i32) {
         self.fit_in_one_line(key + beside_key(words));
         self.stacked = self.stacked.max(key).max(words + 2 * LINE_PADDING);
+    }
+
+    /// Makes room on a card for the words of a mark, beside a key of this width.
+    pub fn fit_mark(&mut self, key: i32, words: i32) {
+        self.least_row = self.least_row.max(2 * LINE_PADDING + key + VALUE_GAP / 2 + words);
     }
 
     /// Makes room for a name or a note.
@@ -52,6 +59,7 @@ impl Widths {
         self.stacked = self.stacked.max(other.stacked);
         self.folded = self.folded.max(other.folded);
         self.titles = self.titles.max(other.titles);
+        self.least_row = self.least_row.max(other.least_row);
     }
 }
 

@@ -1,0 +1,218 @@
+//! A program as a flow of cards: its boxes by who owns what, and the arrows between their lines.
+//!
+//! A *card* is a box with a line for each of its parts. There are four kinds:
+//!
+//! | card | lines |
+//! |---|---|
+//! | a database, or a service without one | the services that take work, the tables, then the relays |
+//! | a topic | its name, then its queues |
+//! | any other queue | the queue, then its consumer groups if it has several |
+//! | an outside party | the party |
+//!
+//! No arrow runs inside a card. An outbox, inbox or relay is only a new line, so a repair keeps the order of the cards.
+
+mod arrows;
+mod lines;
+
+use super::columns::Columns;
+use super::wires::{self, Wire, WireTarget};
+use crate::base::sorting::SharedSort;
+use crate::model::program::{Party, Program, Relation, TriggerKind};
+
+pub(super) use arrows::{Arrow, ArrowKind};
+pub(super) use lines::{Card, CardLine, LineId, find};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Flow {
+    /// Those of services first, each kind as declared.
+    pub cards: Vec<Card>,
+    pub arrows: Vec<Arrow>,
+    /// The indices of the cards of each column, from the top.
+    pub columns: Vec<Vec<usize>>,
+    column_of_card: Vec<usize>,
+}
+
+impl Flow {
+    pub fn of(program: &Program, wires: &[Wire]) -> Flow {
+        let mut cards = service_cards(program, wires);
+        add_lone_databases(program, &mut cards);
+        for outside in 0..program.outsides.len() as u16 {
+            cards.push(Card {
+                owner: Party::Outside(outside),
+                lines: vec![CardLine::Store(Relation::Outside(outside))],
+            });
+        }
+        add_queues(program, &mut cards);
+
+        let arrows = arrows::all(program, wires, &cards);
+        let columns = columns(program, &cards, &arrows);
+        let mut column_of_card = vec![0; cards.len()];
+        for (number, column) in columns.iter().enumerate() {
+            column.iter().for_each(|card| column_of_card[*card] = number);
+        }
+        Flow {
+            cards,
+            arrows,
+            columns,
+            column_of_card,
+        }
+    }
+
+    pub fn line(&self, id: LineId) -> &CardLine {
+        &self.cards[id.card].lines[id.line]
+    }
+
+    pub fn column_of(&self, card: usize) -> usize {
+        self.column_of_card[card]
+    }
+}
+
+/// A service stands in the card of its first database.
+fn service_cards(program: &Program, wires: &[Wire]) -> Vec<Card> {
+    let owner_of = |service: u16| match program.services[usize::from(service)].databases.first() {
+        Some(database) => Party::Database(*database),
+        None => Party::Service(service),
+    };
+    let services = 0..program.services.len() as u16;
+    let mut cards: Vec<Card> = Vec::new();
+    for owner in services.clone().map(owner_of) {
+        if cards.iter().any(|card| card.owner == owner) {
+            continue;
+        }
+        let (mut lines, mut relays) = (Vec::new(), Vec::new());
+        for service in services.clone().filter(|service| owner_of(*service) == owner) {
+            match is_relay(program, wires, service) {
+                true => relays.push(CardLine::Service(service)),
+                false => lines.push(CardLine::Service(service)),
+            }
+        }
+        if let Party::Database(database) = owner {
+            lines.extend(tables(program, database));
+        }
+        lines.append(&mut relays);
+        cards.push(Card { owner, lines });
+    }
+    cards
+}
+
+/// True for a service that gets its work from a table of its card, and from no caller or queue.
+fn is_relay(program: &Program, wires: &[Wire], number: u16) -> bool {
+    let service = &program.services[usize::from(number)];
+    let takes_work = service.triggers.iter().any(|trigger| {
+        matches!(
+            trigger.kind,
+            TriggerKind::At { .. } | TriggerKind::Handle { .. } | TriggerKind::Receive { .. }
+        )
+    });
+    let mut sources = wires.iter().filter(|wire| wire.service == number && wire.is_inward);
+    let reads_its_card = sources.any(|wire| match wire.target {
+        WireTarget::Relation(Relation::Table { database, .. }) => service.databases.first() == Some(&database),
+        _ => false,
+    });
+    reads_its_card && !takes_work
+}
+
+fn tables(program: &Program, database: u16) -> impl Iterator<Item = CardLine> {
+    let count = program.databases[usize::from(database)].tables.len() as u16;
+    (0..count).map(move |table| CardLine::Member(Relation::Table { database, table }))
+}
+
+/// A database without a service has its name where the service would stand.
+fn add_lone_databases(program: &Program, cards: &mut Vec<Card>) {
+    for database in 0..program.databases.len() as u16 {
+        let owner = Party::Database(database);
+        if cards.iter().all(|card| card.owner != owner) {
+            let mut lines = vec![CardLine::Database(program.party_name(owner).to_string())];
+            lines.extend(tables(program, database));
+            cards.push(Card { owner, lines });
+        }
+    }
+}
+
+/// A queue of several topics stands in the first.
+fn add_queues(program: &Program, cards: &mut Vec<Card>) {
+    let first_topic = |queue: &u16| program.topics.iter().position(|topic| topic.queues.contains(queue));
+    let topic_card = |number: usize| {
+        let topic = &program.topics[number];
+        let queues = topic.queues.iter().filter(|queue| first_topic(queue) == Some(number));
+        let mut lines = vec![CardLine::Topic(number as u16, topic.name.to_string())];
+        lines.extend(queues.map(|queue| CardLine::Member(Relation::Queue(*queue))));
+        Card {
+            owner: Party::Broker(topic.broker),
+            lines,
+        }
+    };
+
+    // A topic takes the place of its first queue, so a queue that becomes a topic stays where it was.
+    let mut placed_topics = Vec::new();
+    for (queue, schema) in (0..).zip(&program.queues) {
+        match first_topic(&queue) {
+            Some(topic) if placed_topics.contains(&topic) => {}
+            Some(topic) => {
+                placed_topics.push(topic);
+                cards.push(topic_card(topic));
+            }
+            None => {
+                let mut lines = vec![CardLine::Store(Relation::Queue(queue))];
+                if schema.groups.len() > 1 {
+                    lines.extend(
+                        schema
+                            .groups
+                            .iter()
+                            .map(|name| CardLine::Group(queue, name.to_string())),
+                    );
+                }
+                let owner = Party::Broker(schema.broker);
+                cards.push(Card { owner, lines });
+            }
+        }
+    }
+    let others = (0..program.topics.len()).filter(|topic| !placed_topics.contains(topic));
+    cards.extend(others.map(topic_card));
+}
+
+fn columns(program: &Program, cards: &[Card], arrows: &[Arrow]) -> Vec<Vec<usize>> {
+    let mut next = vec![Vec::new(); cards.len()];
+    for arrow in arrows {
+        next[arrow.from.card].push(arrow.to.card);
+    }
+    // Which arrow closes a circle must not depend on the line that it leaves.
+    next.iter_mut().for_each(|fed| fed.sort_shared());
+
+    let is_wired = |card: &usize| {
+        let has_arrow = arrows
+            .iter()
+            .any(|arrow| arrow.from.card == *card || arrow.to.card == *card);
+        has_arrow || cards[*card].services().next().is_some()
+    };
+    let is_start = |card: &usize| {
+        let mut services = cards[*card].services();
+        services.any(|service| wires::is_start(&program.services[usize::from(service)]))
+    };
+    let wired = Vec::from_iter((0..cards.len()).filter(is_wired));
+    let starts = Vec::from_iter((0..cards.len()).filter(is_start));
+    let of_card = Columns::of(&next, &wired, &starts).of_box;
+
+    let mut columns: Vec<Vec<usize>> = Vec::new();
+    for number in 0..cards.len() {
+        let mut column = Vec::from_iter((0..cards.len()).filter(|card| of_card[*card] == number));
+        let before = columns.last().map_or(&[][..], Vec::as_slice);
+        column.sort_shared_by_key(|card| feeder_place(*card, before, cards, arrows));
+        if !column.is_empty() {
+            columns.push(column);
+        }
+    }
+    columns
+}
+
+/// Cards stand in the order of their feeders in the column before. The line counts only in a topic or log: in a card of services, a
+/// repair moves a request to another line.
+fn feeder_place(card: usize, column_before: &[usize], cards: &[Card], arrows: &[Arrow]) -> (usize, usize) {
+    let place = |arrow: &Arrow| {
+        let feeder = column_before.iter().position(|feeder| *feeder == arrow.from.card)?;
+        let is_of_broker = matches!(cards[arrow.from.card].owner, Party::Broker(_));
+        Some((feeder, if is_of_broker { arrow.from.line } else { 0 }))
+    };
+    let incoming = arrows.iter().filter(|arrow| arrow.to.card == card);
+    incoming.filter_map(place).min().unwrap_or((usize::MAX, 0))
+}
