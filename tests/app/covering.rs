@@ -66,6 +66,7 @@ fn assert_run_is_covered(model: &mut Model, place: &str) {
                 height: 300,
                 height_max: 300,
                 is_narrow,
+                is_above_cards: false,
             },
             None,
         );
@@ -278,6 +279,7 @@ fn a_covered_timeline_ends_with_the_committed_row() {
             height: 300,
             height_max: 300,
             is_narrow: false,
+            is_above_cards: false,
         };
         let sheet = Sheet::of(&view(model).timeline, room, None);
         let shapes = sheet.rows.iter().flat_map(|row| &row.shapes);

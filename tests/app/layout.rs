@@ -11,12 +11,14 @@ pub const LAPTOP: TimelineRoom = TimelineRoom {
     height: 320,
     height_max: 320,
     is_narrow: false,
+    is_above_cards: false,
 };
 const PHONE: TimelineRoom = TimelineRoom {
     width: 390,
     height: 200,
     height_max: 200,
     is_narrow: true,
+    is_above_cards: false,
 };
 
 pub fn sheet(model: &Model, room: TimelineRoom) -> Sheet {

@@ -9,6 +9,7 @@ const ROOM: TimelineRoom = TimelineRoom {
     height: 400,
     height_max: 400,
     is_narrow: false,
+    is_above_cards: false,
 };
 
 /// Takes the first step with one label, and lets it go at a distance from the middle of the first with another.

@@ -43,6 +43,10 @@ pub fn marks(boxes: &[PictureBox], wiring: &Wiring, layout: &Layout, selected: O
             ""
         };
         let plus = match own.part {
+            // The lines of a card are close together.
+            Part::Service(_) | Part::Queue(_) if layout.has_cards => {
+                plus(frame.right() + 2, frame.y + 2, PLUS - 2, layout)
+            }
             Part::Service(_) => plus(frame.right(), frame.y + 1, PLUS, layout),
             // Clear of the count at the end of its title.
             Part::Queue(_) => plus(frame.right() + 3, frame.y + 1, PLUS - 2, layout),

@@ -1,5 +1,7 @@
 //! Draws the system picture, and moves one thing along its wire when the play head steps.
 
+mod signs;
+
 use super::view::PictureView;
 use super::{boxes, fit};
 use crate::analysis::journey::ItemId;
@@ -9,6 +11,7 @@ use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
 use crate::export::picture::{self, Layout, Motion, Palette, Travel};
 use gloo::events::EventListener;
+use signs::ScrollSigns;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -53,6 +56,26 @@ impl SystemPicture {
 
     fn is_too_high(&self) -> bool {
         self.height.is_some_and(|height| height < self.shown_size.1)
+    }
+
+    fn scrolls(&self) -> bool {
+        self.is_too_high() || self.shown_size.0 > self.width
+    }
+
+    /// Scrolls to the harm. Cards also show the crashed service if both fit, and follow a step of the play head.
+    fn reveal_result(&self, picture: &PictureView) {
+        let effect = format!("[data-relation='{}']", picture.effect);
+        let (wrong, counted) = (format!("{effect} .breach"), format!("{effect} .picture-row"));
+        if !self.layout.has_cards {
+            let wanted = [&wrong, ".breach", &counted, ".refused", ".picture-row"];
+            return browser::reveal_first_within(&self.sheet, &wanted);
+        }
+
+        // What comes later has priority.
+        match self.travel {
+            Some(_) => browser::reveal_cards(&self.sheet, &[".breach", ".acting", ".in-use"]),
+            None => browser::reveal_cards(&self.sheet, &[".acting", ".tagged", ".breach", &wrong]),
+        }
     }
 }
 
@@ -129,7 +152,8 @@ impl Component for SystemPicture {
         );
         let (width, height) = (self.layout.width, self.layout.height);
         let (shown_width, shown_height) = self.shown_size;
-        let is_wide = shown_width > self.width;
+        // A scroll bar must not make cards smaller.
+        let is_wide = shown_width > self.width || self.layout.has_cards && self.scrolls();
         let boxes = if open_menu.is_some() { &*picture.boxes } else { &[] };
         let marks = boxes::marks(boxes, &picture.wiring, &self.layout, selected.as_deref());
         // One string instead of some hundred nodes to compare; `picture` escapes every text in it.
@@ -152,9 +176,9 @@ impl Component for SystemPicture {
             picture.is_own.then_some("picture-own")
         );
         html! {
-            <div ref={&self.picture} {class} data-height={self.wanted.to_string()}>
+            <div ref={&self.picture} {class} data-height={self.wanted.to_string()} data-cards={self.layout.has_cards.then_some("")}>
                 <div ref={&self.sheet} class={classes!("picture-sheet", is_wide.then_some("picture-wide"))}
-                    tabindex={(is_wide || self.is_too_high()).then_some("0")} {onclick} {onpointermove}
+                    tabindex={self.scrolls().then_some("0")} {onclick} {onpointermove}
                     onpointerleave={|_: PointerEvent| browser::point_at_part(None)}>{ Html::from_html_unchecked(svg.into()) }</div>
                 <ul class="off-screen picture-spoken">{ for picture.spoken.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
                 <div class="picture-keys">
@@ -167,6 +191,9 @@ impl Component for SystemPicture {
                     }) }
                 </div>
                 { for picture.cut.iter().map(|cut| html! { <p class="picture-cut">{ cut }</p> }) }
+                if self.layout.has_cards && self.scrolls() {
+                    <ScrollSigns language={*language} sheet={self.sheet.clone()} picture={picture.clone()} room={(self.width, self.height)} />
+                }
             </div>
         }
     }
@@ -182,10 +209,8 @@ impl Component for SystemPicture {
         if std::mem::take(&mut self.is_wanted_new) {
             browser::announce_resize();
         }
-        if ctx.props().selected.is_none() && (self.is_too_high() || self.shown_size.0 > self.width) {
-            let effect = format!("[data-relation='{}']", ctx.props().picture.effect);
-            let (wrong, counted) = (format!("{effect} .breach"), format!("{effect} .picture-row"));
-            browser::reveal_first_within(&self.sheet, &[&wrong, ".breach", &counted, ".refused", ".picture-row"]);
+        if ctx.props().selected.is_none() && self.scrolls() {
+            self.reveal_result(&ctx.props().picture);
         }
     }
 }

@@ -1,10 +1,13 @@
 //! Fits the picture into the room that the lanes leave.
 
 use super::view::PictureView;
-use crate::export::picture::{Layout, SMALLEST_PERCENT};
+use crate::export::picture::{Layout, SMALLEST_CARDS_PERCENT, SMALLEST_PERCENT};
 
 /// The type is 8 pixels high. That is worth it only if the picture is then whole.
 const WHOLE_PERCENT: i32 = 66;
+
+/// Height below cards that scroll sideways. Their signs stand there.
+const SIGNS: i32 = 14;
 
 /// The size in per cent at which a picture is drawn, given the one at which it would fit.
 fn scale(fitting: i32) -> i32 {
@@ -15,14 +18,28 @@ fn scale(fitting: i32) -> i32 {
     }
 }
 
-/// The height with all rows, which the timeline leaves free if it can.
+pub fn has_cards(picture: &PictureView) -> bool {
+    Layout::takes_cards(&picture.wiring, &picture.room)
+}
+
+/// The height that the timeline leaves free if it can: that of boxes with all their rows, or of cards with a line for each table.
 pub fn wanted_height(picture: &PictureView, width: i32) -> i32 {
     let whole = Layout::of(&picture.wiring, &picture.room, width);
-    whole.height * scale(100 * width / whole.width.max(1)) / 100
+    let (shown_width, shown_height) = shown_size(picture, &whole, width, None);
+    shown_height
+        + if whole.has_cards && shown_width > width {
+            SIGNS
+        } else {
+            0
+        }
 }
 
 /// A page that scrolls gives no `height`.
 pub fn layout(picture: &PictureView, width: i32, height: Option<i32>) -> Layout {
+    if has_cards(picture) {
+        return Layout::within(&picture.wiring, &picture.room, width, height.unwrap_or(0));
+    }
+
     let whole = Layout::of(&picture.wiring, &picture.room, width);
     match height.filter(|height| *height < whole.height) {
         Some(height) => match Layout::within(&picture.wiring, &picture.room, width, height) {
@@ -36,8 +53,17 @@ pub fn layout(picture: &PictureView, width: i32, height: Option<i32>) -> Layout 
     }
 }
 
-/// A zigzag or a system of the reader's own that is a little too large for its room is drawn smaller; one that is much too large scrolls.
+/// Cards, a zigzag or a system of the reader's own are drawn smaller if they are a little too large for their room, and else scroll.
 pub fn shown_size(picture: &PictureView, layout: &Layout, width: i32, height: Option<i32>) -> (i32, i32) {
+    if layout.has_cards {
+        let by_height = height.map_or(100, |height| 100 * height / layout.height.max(1));
+        let fitting = by_height.min(100 * width / layout.width.max(1));
+        let percent = fitting.clamp(SMALLEST_CARDS_PERCENT, 100);
+        // Rounding down would make the type smaller than this size allows.
+        let shown = |length: i32| (length * percent + 99) / 100;
+        return (shown(layout.width), shown(layout.height));
+    }
+
     let tall = height
         .filter(|_| layout.is_upright || picture.is_own)
         .unwrap_or(layout.height);

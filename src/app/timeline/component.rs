@@ -205,7 +205,11 @@ pub fn Timeline(
 
 fn measured() -> TimelineRoom {
     let (width, heights, is_narrow) = browser::timeline_room();
-    TimelineRoom::within(width, heights, is_narrow)
+    let room = TimelineRoom::within(width, heights, is_narrow);
+    match heights {
+        Some(heights) if browser::has_cards() => room.above_cards(heights),
+        _ => room,
+    }
 }
 
 /// Measures when the page announces a resize and when another scenario opens, but not under a held pointer.

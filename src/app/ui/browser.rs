@@ -14,6 +14,7 @@ mod band;
 mod bounds;
 mod box_buttons;
 mod boxes;
+mod cards;
 mod clipboard;
 mod field;
 mod files;
@@ -32,9 +33,10 @@ pub mod worker;
 mod zoom;
 
 pub use address::{fragment, is_published, on_fragment, page_address, set_fragment, svg_address};
-pub use band::KeptHeight;
+pub use band::{KeptHeight, fold_line};
 pub use box_buttons::has_box_button;
 pub use boxes::{announce_boxes, is_over_picture, keep_menu_placed, on_click_beside_menu, part_under, point_at_part};
+pub use cards::{HiddenCard, hidden_cards, on_scroll, reveal_card, reveal_cards};
 pub use clipboard::copy_text;
 pub use field::{
     field_text, inserts, is_keystroke, is_pasted, on_any_scroll, put_caret, put_list, replace_text, select_text,
@@ -52,7 +54,7 @@ pub use frame::{
     scroll_to_top,
 };
 pub use keys::{is_in, key_name, on_escape_from_menu, on_find, on_presenter_key, on_shortcut};
-pub use picture::{asks_for_rows, is_tap_on_item, light_pointed_items, likely_picture_width, picture_room};
+pub use picture::{asks_for_rows, has_cards, is_tap_on_item, light_pointed_items, likely_picture_width, picture_room};
 pub use pointer::{
     Press, capture, carry, closest_attribute, closest_number, is_beside, prevent_touch_scrolling, track_pointer, within,
 };

@@ -1,6 +1,6 @@
 //! The passes that keep their words where the lanes do not fit.
 
-use super::visit::{LAPTOP, Screen, Visit};
+use super::visit::{LAPTOP, LARGE, Screen, Visit};
 use super::{FAN_OUT, SAGA};
 use crate::layout::{has_class, shapes};
 use crate::{preset, text};
@@ -12,8 +12,12 @@ fn lost_trip() -> Visit {
 
 /// The lanes of a laptop that have steps with words, each with the number of those.
 fn worded(visit: &Visit) -> Vec<(&str, usize)> {
+    worded_in(visit, LAPTOP)
+}
+
+fn worded_in(visit: &Visit, window: usize) -> Vec<(&str, usize)> {
     let mut lanes = Vec::new();
-    for row in &visit.screens[LAPTOP].band.sheet.rows {
+    for row in &visit.screens[window].band.sheet.rows {
         let steps = row
             .shapes
             .iter()
@@ -41,11 +45,10 @@ fn the_second_delivery_has_words_and_not_that_to_another_group() {
 }
 
 #[test]
-fn without_a_bolt_the_first_passes_have_words() {
-    assert_eq!(
-        worded(&Visit::of(text(SAGA)))[..2],
-        [("mobile-app", 1), ("trip-api#1", 4)]
-    );
+fn without_a_bolt_the_first_passes_have_words_as_far_as_the_cards_leave_room() {
+    let visit = Visit::of(text(SAGA));
+    assert_eq!(worded(&visit), [("trip-api#1", 4)]);
+    assert_eq!(worded_in(&visit, LARGE)[..2], [("mobile-app", 1), ("trip-api#1", 4)]);
 }
 
 #[test]

@@ -51,6 +51,7 @@ const WINDOWS: [Window; 5] = [
     },
 ];
 pub const LAPTOP: usize = 0;
+pub const LARGE: usize = 2;
 pub const PHONE: usize = 4;
 
 impl Window {
@@ -104,7 +105,10 @@ impl Visit {
         let view = app::view(&model);
         let screens = WINDOWS.map(|window| {
             let heights = (window.height, fit::wanted_height(&view.picture, window.picture_width()));
-            let room = TimelineRoom::within(window.width, Some(heights), window.is_narrow());
+            let mut room = TimelineRoom::within(window.width, Some(heights), window.is_narrow());
+            if fit::has_cards(&view.picture) {
+                room = room.above_cards(heights);
+            }
             let mut screen = Screen {
                 band: Band::of(&view.timeline, room, None),
                 window,

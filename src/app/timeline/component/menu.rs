@@ -37,11 +37,11 @@ pub fn Menu(
         move || focus_marker(marker)
     });
     let close: Callback<MouseEvent> = sends(ask, Command::Show(None));
-    let (escape, cycled) = (ask.clone(), panel.clone());
-    let onkeydown = Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
-        "Escape" => escape.emit(Command::Show(None)),
-        "Tab" => browser::cycle_focus(&cycled, &event),
-        _ => {}
+    let cycled = panel.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Tab" {
+            browser::cycle_focus(&cycled, &event);
+        }
     });
     html! {
         <div class="menu-layer" {onkeydown}>

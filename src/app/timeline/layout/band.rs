@@ -90,7 +90,13 @@ impl Band {
             None => arrangement::fitting(timeline, room),
         };
 
-        let mut grid = arranged(room.without(around));
+        let offered = room.for_choice_of_form().without(around);
+        let mut grid = arranged(offered);
+        let spare = grid.heights.spare(timeline);
+        if room.is_above_cards && kept.is_none() && spare > 0 && grid.height() + spare > offered.height {
+            // Passes give up their words before the room for a drag is taken from the cards.
+            grid = arranged(offered.without(spare));
+        }
         let height = kept.map_or_else(|| wanted_height(timeline, room, &grid, around), |kept| kept.height);
         let seen = height - around;
         if grid.height() > seen && height < room.height_max {
@@ -179,10 +185,10 @@ impl PlacedRun {
 /// `around` is the height of the tools and the remarks.
 fn wanted_height(timeline: &Timeline, room: TimelineRoom, grid: &Grid, around: i32) -> i32 {
     let needed = grid.height() + grid.heights.spare(timeline) + around;
-    let limit = if needed > room.height {
-        room.height_max
-    } else {
-        room.height
+    let limit = match needed > room.height {
+        true if room.is_above_cards => needed.min(room.height_max),
+        true => room.height_max,
+        false => room.height,
     };
     let slack = if grid.plan.is_slim() { SLIM_SLACK } else { SLACK };
     (needed + slack).min(limit)

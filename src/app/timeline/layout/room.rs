@@ -25,6 +25,8 @@ pub struct TimelineRoom {
     pub height_max: i32,
     /// A phone: the timeline has a line for each burst of work.
     pub is_narrow: bool,
+    /// The picture is a flow of cards, which cannot fold. Only the lowest form of the lanes may take more than `height`.
+    pub is_above_cards: bool,
 }
 
 impl TimelineRoom {
@@ -65,6 +67,29 @@ impl TimelineRoom {
             height,
             height_max,
             is_narrow,
+            is_above_cards: false,
+        }
+    }
+
+    /// The same room if the picture is a flow of cards. It gets its height before the lanes get more than they need.
+    #[must_use]
+    pub fn above_cards(self, (both, picture): (i32, i32)) -> TimelineRoom {
+        if self.is_narrow || both < FITTED_MIN {
+            return self;
+        }
+        TimelineRoom {
+            height: (both - picture).max(LEAST_LANES),
+            is_above_cards: true,
+            ..self
+        }
+    }
+
+    /// The room in which the lanes choose their form.
+    pub(super) fn for_choice_of_form(self) -> TimelineRoom {
+        if self.is_above_cards {
+            self.of_height(self.height)
+        } else {
+            self
         }
     }
 }

@@ -60,7 +60,11 @@ impl<'a> Sight<'a> {
         let breach = self.breaking_row().map(|row| row.place);
         let whole_row = breach.map(|place| (place.top, place.bottom()));
         let Some(bolt) = self.bolt() else {
-            let failing = self.band.sheet.failing_row().filter(|_| self.timeline.items.is_some());
+            let failing = self
+                .band
+                .sheet
+                .failing_row()
+                .filter(|_| self.timeline.is_excerpt || self.timeline.items.is_some());
             return self.revealing(whole_row.or(failing).unwrap_or(self.band.sheet.head_row));
         };
 

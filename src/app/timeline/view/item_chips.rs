@@ -31,7 +31,7 @@ pub struct ItemChip {
 }
 
 impl ItemChips {
-    /// None if the run fits.
+    /// None if the run fits, or has only one item.
     pub(super) fn of(context: &ViewContext<'_>) -> Option<ItemChips> {
         let (session, language) = (context.session, context.language);
         let followed = context.loaded.excerpt().map_or(&[][..], |excerpt| &excerpt.items);
@@ -53,7 +53,7 @@ impl ItemChips {
             0 => texts::follow_idle_folded(language).to_owned(),
             others => texts::follow_folded(language, &others),
         };
-        (!list.is_empty()).then_some(ItemChips { list, folded })
+        (list.len() > 1).then_some(ItemChips { list, folded })
     }
 
     /// The names of the followed items: "order 2, order 3"; empty if all are shown.

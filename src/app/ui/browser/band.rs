@@ -1,7 +1,7 @@
 //! A band of the page that keeps its height: sentences that would make it higher are hidden whole, the last one first.
 
 use super::{elements, set_property};
-use gloo::utils::document_element;
+use gloo::utils::{document_element, window};
 use web_sys::Element;
 use yew::NodeRef;
 
@@ -31,6 +31,7 @@ impl KeptHeight {
     }
 
     /// Shows the optional sentences that fit. The band grows for the others if `may_grow`, and shrinks only in a new room.
+    /// Paragraphs that would make it grow become one, if `data-may-run-in` allows that.
     pub fn fit(&mut self, band: &NodeRef, may_grow: bool) {
         let Some(element) = band.cast::<Element>() else { return };
         let optional = OPTIONAL.map(|selector| element.query_selector_all(selector));
@@ -42,6 +43,11 @@ impl KeptHeight {
             element.get_bounding_client_rect().height()
         };
         let least = if self.is_open { optional.len() } else { 0 };
+        if let Ok(Some(paragraphs)) = element.query_selector("[data-may-run-in]") {
+            let _ = paragraphs.remove_attribute("data-runs-in");
+            show(least);
+            let _ = paragraphs.toggle_attribute_with_force("data-runs-in", exceeds_least_height(&paragraphs));
+        }
         let fitting = |height: f64| {
             (least..=optional.len())
                 .rev()
@@ -56,4 +62,26 @@ impl KeptHeight {
             fitting(self.height);
         }
     }
+}
+
+/// Folds the last entries of a line until it has its least height. An entry that may fold has `data-rest`: the words for it and all
+/// later ones. The first folded entry gets `data-folds`, and the stylesheet does the rest.
+pub fn fold_line(line: &NodeRef) {
+    let Some(line) = line.cast::<Element>() else { return };
+    let found = line.query_selector_all("[data-rest]");
+    let entries: Vec<Element> = found.iter().flat_map(elements).collect();
+    for first_folded in (0..=entries.len()).rev() {
+        for (index, entry) in entries.iter().enumerate() {
+            let _ = entry.toggle_attribute_with_force("data-folds", index == first_folded);
+        }
+        if !exceeds_least_height(&line) {
+            break;
+        }
+    }
+}
+
+fn exceeds_least_height(element: &Element) -> bool {
+    let style = window().get_computed_style(element).ok().flatten();
+    let least = style.and_then(|style| style.get_property_value("min-height").ok());
+    f64::from(element.client_height()) > js_sys::parse_float(&least.unwrap_or_default()) + 1.0
 }

@@ -37,6 +37,10 @@ pub fn picture_room(picture: &NodeRef) -> Option<(i32, Option<i32>)> {
     Some((drawn(place.width() - f64::from(2 * OUTLINE)), height)).filter(|(width, _)| *width > 0)
 }
 
+pub fn has_cards() -> bool {
+    matches!(document().query_selector(".picture[data-cards]"), Ok(Some(_)))
+}
+
 /// True for a click on a table or queue.
 pub fn asks_for_rows(event: &MouseEvent) -> bool {
     closest(event, "[data-relation]").is_some() && !is_tap_on_item(event)
