@@ -193,7 +193,3 @@ promises-more-hold = { $count ->
     [one] 1 weiteres hält
    *[other] { $count } weitere halten
 }
-promises-more-broken = { $count ->
-    [one] 1 weiteres ist gebrochen
-   *[other] { $count } weitere sind gebrochen
-}

@@ -288,7 +288,3 @@ promises-more-hold = { $count ->
     [one] 1 more holds
    *[other] { $count } more hold
 }
-promises-more-broken = { $count ->
-    [one] 1 more is broken
-   *[other] { $count } more are broken
-}

@@ -15,6 +15,8 @@ pub(crate) struct PromiseLine {
     pub text: String,
     /// The same without the cause; empty if the promise pairs nothing.
     pub effects: String,
+    /// The same without what the promise allows.
+    pub bare_effects: String,
     pub is_broken: bool,
     /// The run has a repeat or a loss that the promise allows.
     pub uses_allowance: bool,
@@ -60,6 +62,12 @@ impl Assessment {
                 Some(_) => texts::count_loss_allowed(language),
             };
             let marked = |text: String| format!("{text} {allowance}").trim_end().to_owned();
+            let bare_effects = match *count {
+                PromiseCount::Each {
+                    cause, effects, effect, ..
+                } => number_of_effects(&scenario.program, effects, [cause, effect], language),
+                _ => String::new(),
+            };
             PromiseLine {
                 line: promise.line,
                 text: match *count {
@@ -67,12 +75,11 @@ impl Assessment {
                     PromiseCount::Value => texts::count_value_right(language).to_owned(),
                     _ => marked(self.plain_count_text(index, scenario, language)),
                 },
-                effects: match *count {
-                    PromiseCount::Each {
-                        cause, effects, effect, ..
-                    } => marked(number_of_effects(&scenario.program, effects, [cause, effect], language)),
-                    _ => String::new(),
+                effects: match bare_effects.is_empty() {
+                    true => String::new(),
+                    false => marked(bare_effects.clone()),
                 },
+                bare_effects,
                 is_broken,
                 uses_allowance,
             }

@@ -15,10 +15,12 @@ use crate::app::ui::send::sends;
 use crate::base::sentences::sentences;
 use crate::base::texts::{self, Language};
 use crate::model::draft::Draft;
+use effects::Effects;
 use std::rc::Rc;
 use yew::prelude::*;
 
 mod changes;
+mod effects;
 mod why;
 
 pub use changes::changes;
@@ -51,7 +53,8 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     let place = use_node_ref();
     // A memo runs before the new text is drawn; an effect would measure after it.
     use_memo(verdict.hold, |hold| browser::hold_height(&place, hold.is_some()));
-    let (card, more) = use_band(props.document, verdict.hold.is_some(), language);
+    let subject = (props.document, props.room.has_effects);
+    let (card, more) = use_band(subject, verdict.hold.is_some(), language);
     let measured = place.clone();
     use_effect_with(verdict.hold.is_none().then(|| verdict.clone()), move |settled| {
         let listener = settled.as_ref().map(|_| browser::follow_stuck_height(measured));
@@ -62,6 +65,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         format!("tone-{}", verdict.verdict.slug()),
         verdict.outdated.then_some("verdict-outdated"),
         props.room.is_late.then_some("verdict-late"),
+        props.room.has_effects.then_some("verdict-with-effects"),
         verdict.is_grey.then_some("verdict-grey"),
         verdict.has_doubt.then_some("verdict-doubted"),
         (!verdict.draft.is_empty()).then_some("verdict-draft"),
@@ -85,7 +89,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
             <section {class} ref={card} aria-labelledby="verdict-heading">
                 <h2 id="verdict-heading" class="off-screen">{ texts::verdict(language) }</h2>
                 <div class="verdict-run">
-                    <div>
+                    <div data-may-run-in={room.has_effects.then_some("")}>
                         <div class="verdict-reply">{ props.reply.clone().unwrap_or_default() }</div>
                         { headline(language, verdict) }
                         { reason(props, more) }
@@ -95,10 +99,15 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                             data-headline={headline_room} data-more={format!(" {crash_room} {}", texts::show_more(language))} />
                         <p data-text={format!("{} {} {}", room.cause, verdict.draft, texts::show_more(language))} />
                     </div>
+                    if room.has_effects {
+                        <Effects {language} effects={verdict.effects.clone()} />
+                    }
                 </div>
                 <div class="verdict-counts">
                     <div>
-                        { chain(verdict) }
+                        if !room.has_effects {
+                            { chain(verdict) }
+                        }
                         { other_promises(verdict) }
                         <p class="verdict-design">
                             <span class="verdict-warning">{ &design.warning }</span>
@@ -108,7 +117,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                         </p>
                     </div>
                     <div class="verdict-room" aria-hidden="true">
-                        <p data-text={room.numbers.clone()} />
+                        <p data-text={room.numbers.clone()} hidden={room.has_effects} />
                         { for verdict.promise_lines.iter().map(|line| html! { <p class="verdict-promise" data-text={format!("{}\u{a0}", line.text)} /> }) }
                         <p data-text={format!("{}{link_room}", room.warning)} />
                     </div>
@@ -216,7 +225,7 @@ fn chain(verdict: &view::VerdictView) -> Html {
 fn other_promises(verdict: &view::VerdictView) -> Html {
     let line = |line: &view::PromiseLine| {
         let class = classes!("verdict-promise", line.is_broken.then_some("verdict-wrong"));
-        html! { <p {class} hidden={line.text.is_empty()}>{ &line.text }</p> }
+        html! { <p {class}>{ &line.text }</p> }
     };
     verdict.promise_lines.iter().map(line).collect()
 }

@@ -4,7 +4,7 @@ use super::OfferView;
 use super::cause::{self, CauseSentence};
 use super::design::{self, DesignView};
 use super::notes::{doubt_answers, doubt_offer, notes};
-use super::promises::{PromiseLine, PromiseView, promise_lines, promises};
+use super::promises::{PromiseLine, PromiseView, effects, promise_lines, promises};
 use crate::analysis::describe;
 use crate::analysis::journey::ChainLink;
 use crate::analysis::search::{CrashHarm, Doubt};
@@ -45,6 +45,8 @@ pub struct VerdictView {
     pub promises: Vec<PromiseView>,
     /// The lines below the chain.
     pub promise_lines: Vec<PromiseLine>,
+    /// The line of effects, which takes the place of both in a system with many promises; else empty.
+    pub effects: Vec<PromiseLine>,
     /// The counts of all promises in words: "1 order → 1 event."
     pub numbers: String,
     /// "Stopped after 60 s."; none for a run that came to rest, or ended where its text says.
@@ -191,6 +193,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         chain: journeys.chain(&context.run.trace, &context.run.assessment, language),
         promises: promises(context),
         promise_lines: promise_lines(context),
+        effects: effects(&context.run.assessment, &context.loaded.scenario, language),
         numbers: context.run.assessment.numbers(&context.loaded.scenario, language),
         ended: ended(context),
         design,
@@ -263,7 +266,6 @@ fn with_harm_first(mut card: VerdictView, harm: &CrashHarm, context: &ViewContex
     card
 }
 
-/// The chain is the line of one promise. Of the others that pair causes and effects, those with a repeat or a loss get the room first.
 fn shown_verdict(context: &ViewContext<'_>) -> Verdict {
     match context.session.has_never_run() {
         true => Verdict::Unknown,
@@ -337,6 +339,7 @@ fn undisclosed(language: Language) -> VerdictView {
         chain: Vec::new(),
         promises: Vec::new(),
         promise_lines: Vec::new(),
+        effects: Vec::new(),
         numbers: String::new(),
         ended: None,
         design: DesignView::default(),

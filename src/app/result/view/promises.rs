@@ -1,11 +1,14 @@
-//! The counts of the promises: all of them for *Why*, and a few lines for the card.
+//! The counts of the promises: all of them for *Why*, and for the card a line below the chain or a line of effects in its place.
 
+use crate::analysis::verdict::{Assessment, PromiseCount};
 use crate::app::run_view::ViewContext;
 use crate::base::sorting::SharedSort;
-use crate::base::texts;
+use crate::base::texts::Language;
+use crate::catalog::scenarios;
+use crate::model::program::{PromiseScope, Scenario};
 
-/// Lines below the chain. Their number is the same in each run of a design, so that no drop changes the height of the card.
-const LINES_MAX: usize = 2;
+/// From this many promises on, the card has a line of effects.
+const EFFECTS_MIN: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PromiseView {
@@ -17,7 +20,7 @@ pub struct PromiseView {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PromiseLine {
-    /// "2 mails (allowed)", "3 more hold"; empty for a line that only keeps its room.
+    /// "2 mails (allowed)".
     pub text: String,
     pub is_broken: bool,
 }
@@ -37,45 +40,63 @@ pub(super) fn promises(context: &ViewContext<'_>) -> Vec<PromiseView> {
     .collect()
 }
 
-/// A line for each promise beside that of the chain. If they are too many: the broken ones, and the number of the others.
-pub(super) fn promise_lines(context: &ViewContext<'_>) -> Vec<PromiseLine> {
-    let (assessment, language) = (&context.run.assessment, context.language);
-    let lines = assessment.promise_lines(&context.loaded.scenario, language);
-    let mut others = Vec::from_iter(lines.iter().enumerate().filter(|(_, line)| !line.effects.is_empty()));
-    if others.len() < 2 {
+/// A preset keeps its chain as long as that and one line below it tell all pairs of causes and effects.
+pub(super) fn has_effects_line(scenario: &Scenario) -> bool {
+    let promises = scenario.promises.iter();
+    let pairs = promises.filter(|promise| matches!(promise.scope(), PromiseScope::Pairs { .. }));
+    let is_own = || scenarios::find(&scenario.id).is_none();
+    pairs.count() >= EFFECTS_MIN || scenario.promises.len() >= EFFECTS_MIN && is_own()
+}
+
+/// The effects of each promise: first the broken ones, then those with a repeat or a loss that they allow. Empty if the card has a chain.
+pub(super) fn effects(assessment: &Assessment, scenario: &Scenario, language: Language) -> Vec<PromiseLine> {
+    if !has_effects_line(scenario) {
         return Vec::new();
     }
-    others.retain(|(index, _)| Some(*index) != assessment.main_promise());
-    others.sort_shared_by_key(|(_, line)| (!line.is_broken, !line.uses_allowance));
-
-    let mut shown = Vec::from_iter(others.iter().map(|(_, line)| PromiseLine {
-        text: line.effects.clone(),
-        is_broken: line.is_broken,
-    }));
-    if shown.len() <= LINES_MAX {
-        return shown;
-    }
-
-    let broken = shown.iter().filter(|line| line.is_broken).count();
-    let holding = shown.len() - broken;
-    // A duplicate that a promise allows is worth its line, too.
-    let telling = others
-        .iter()
-        .filter(|(_, line)| line.is_broken || line.uses_allowance)
-        .count();
-    shown.truncate(telling.min(LINES_MAX - 1));
-    let (more_broken, more_holding) = (
-        broken.saturating_sub(shown.len()),
-        holding - usize::from(broken == 0) * shown.len(),
-    );
-    let counts = [
-        (more_broken > 0).then(|| texts::promises_more_broken(language, &more_broken)),
-        (more_holding > 0).then(|| texts::promises_more_hold(language, &more_holding)),
-    ];
-    shown.push(PromiseLine {
-        text: Vec::from_iter(counts.into_iter().flatten()).join(", "),
-        is_broken: more_broken > 0,
+    let mut lines = Vec::from_iter(assessment.promise_lines(scenario, language).into_iter().enumerate());
+    let is_main = |index: usize| Some(index) == assessment.main_promise();
+    lines.sort_shared_by_key(|(index, line)| {
+        (
+            !(line.is_broken && is_main(*index)),
+            !line.is_broken,
+            !line.uses_allowance,
+        )
     });
-    shown.resize(LINES_MAX, PromiseLine::default());
-    shown
+
+    let mut effects = Vec::new();
+    for (index, line) in lines {
+        let has_one_cause = matches!(assessment.counts[index], PromiseCount::Each { causes: 1, .. });
+        let is_usual = !line.is_broken && !line.uses_allowance;
+        let text = match line.effects.is_empty() {
+            false if is_usual => line.bare_effects,
+            false if has_one_cause => line.effects,
+            // "9 parcels" tells no harm without "10 orders".
+            _ => line.text,
+        };
+        effects.push(PromiseLine {
+            text,
+            is_broken: line.is_broken,
+        });
+    }
+    effects
+}
+
+/// A line for each promise that pairs causes and effects, beside that of the chain.
+pub(super) fn promise_lines(context: &ViewContext<'_>) -> Vec<PromiseLine> {
+    let (assessment, scenario) = (&context.run.assessment, &context.loaded.scenario);
+    let lines = assessment
+        .promise_lines(scenario, context.language)
+        .into_iter()
+        .enumerate();
+    let mut pairs = Vec::from_iter(lines.filter(|(_, line)| !line.effects.is_empty()));
+    if pairs.len() < 2 || has_effects_line(scenario) {
+        return Vec::new();
+    }
+    pairs.retain(|(index, _)| Some(*index) != assessment.main_promise());
+    pairs.sort_shared_by_key(|(_, line)| (!line.is_broken, !line.uses_allowance));
+    let shown = pairs.into_iter().map(|(_, line)| PromiseLine {
+        text: line.effects,
+        is_broken: line.is_broken,
+    });
+    shown.collect()
 }

@@ -1,6 +1,7 @@
 //! The longest texts that the result card can get from moving the crash. It leaves room for them, so that it keeps its height.
 
 use super::cause;
+use super::promises::has_effects_line;
 use crate::analysis::journey::ChainLink;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::scenario::JudgedRun;
@@ -25,6 +26,8 @@ pub struct CardRoom {
     pub warning: String,
     /// The design is checked after the card is drawn, so the card reserves lines in place of these texts.
     pub is_late: bool,
+    /// The card has a line of effects, and so needs no room for a chain.
+    pub has_effects: bool,
 }
 
 /// Returns the links that the card shows: of a long chain its ends, and those that are wrong.
@@ -50,7 +53,10 @@ pub fn first_count(numbers: &str) -> &str {
 /// A covered design gets no room, since the texts would tell the answer.
 pub fn room(state: &ResultState, session: &Session) -> CardRoom {
     let (scenario, language) = (&session.loaded.scenario, session.language);
-    let mut room = CardRoom::default();
+    let mut room = CardRoom {
+        has_effects: has_effects_line(scenario),
+        ..CardRoom::default()
+    };
     if state.design.is_late && !session.cover.hides_design() {
         // The chain can become that of any promise.
         let lines = session.loaded.run.assessment.promise_lines(scenario, language);

@@ -1,0 +1,37 @@
+//! The line of effects: "✗ 2 calls to Adyen ✓ 1 fare". Promises that hold fold into a count where the line ends; broken ones never do.
+
+use crate::app::result::view::PromiseLine;
+use crate::app::ui::browser;
+use crate::base::texts::{self, Language};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct EffectsProps {
+    pub language: Language,
+    pub effects: Vec<PromiseLine>,
+}
+
+#[component]
+pub(super) fn Effects(props: &EffectsProps) -> Html {
+    let line = use_node_ref();
+    let folded = line.clone();
+    use_effect(move || {
+        let fold = move || browser::fold_line(&folded);
+        fold();
+        let resized = browser::on_resize(fold);
+        move || drop(resized)
+    });
+
+    let effect = |(index, effect): (usize, &PromiseLine)| {
+        let (class, mark) = match effect.is_broken {
+            true => ("verdict-effect verdict-wrong", "✗"),
+            false => ("verdict-effect", "✓"),
+        };
+        let rest = props.effects.len() - index;
+        let count = (!effect.is_broken).then(|| texts::promises_more_hold(props.language, &rest));
+        html! {
+            <span {class} data-rest={count}><b>{ mark }</b>{ "\u{a0}" }<span>{ &effect.text }{ " " }</span></span>
+        }
+    };
+    html! { <p ref={line} class="verdict-effects">{ for props.effects.iter().enumerate().map(effect) }</p> }
+}
