@@ -10,6 +10,11 @@ part-kind = { $kind ->
 }
 menu-of = Menü von { $name }, { $kind }
 menu-rename = Name; zum Umbenennen überschreiben
+menu-rename-owner = { $kind }: Name; zum Umbenennen überschreiben
+menu-tables = { $count ->
+    [one] Tabelle
+   *[other] Tabellen
+}
 menu-crash = Absturz
 menu-show-in-program = Im Programm
 menu-show-state = { $kind ->

@@ -11,6 +11,11 @@ part-kind = { $kind ->
 # Arguments: $name, $kind
 menu-of = Menu of { $name }, { $kind }
 menu-rename = Name; type to rename
+menu-rename-owner = Name of the { $kind }; type to rename
+menu-tables = { $count ->
+    [one] table
+   *[other] tables
+}
 menu-crash = Crash it
 menu-show-in-program = Show in program
 menu-show-state = { $kind ->

@@ -17,6 +17,8 @@ pub enum MenuMessage {
     /// Makes the addition with this number.
     Add(usize),
     Rename(String),
+    /// Renames the database of a table, or the broker of a queue.
+    RenameOwner(String),
     Remove,
     /// Puts the crash at the worst point of the service.
     Crash,
@@ -25,7 +27,7 @@ pub enum MenuMessage {
 
 impl MenuMessage {
     pub fn is_renaming(&self) -> bool {
-        matches!(self, MenuMessage::Rename(_))
+        matches!(self, MenuMessage::Rename(_) | MenuMessage::RenameOwner(_))
     }
 }
 
@@ -45,7 +47,7 @@ pub(super) struct Menu {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum MenuNote {
-    NotRenamed(String, NameProblem),
+    NotRenamed(Part, String, NameProblem),
     /// With its new name, an outside party can take an idempotency key, or no longer can.
     TakesKey(bool),
     NotRemoved(Obstacle),
@@ -107,6 +109,10 @@ impl Menu {
             _ if session.is_outdated() => vec![Command::Notify(NoticeKind::ErrorsFirst)],
             (MenuMessage::Add(number), Some(part)) => self.add(part, number, session),
             (MenuMessage::Rename(name), Some(part)) => self.rename(part, name.trim(), session),
+            (MenuMessage::RenameOwner(name), Some(part)) => {
+                let owner = Part::of_party(part.party(session.loaded.program()));
+                self.rename(owner, name.trim(), session)
+            }
             (MenuMessage::Remove, Some(part)) => self.remove(part, session),
             (MenuMessage::Crash, Some(Part::Service(service))) => {
                 vec![Command::Show(None), Command::CrashService(service)]
@@ -151,20 +157,21 @@ impl Menu {
     fn rename(&mut self, part: Part, name: &str, session: &Session) -> Vec<Command> {
         let old = part.name(session.loaded.program());
         self.note = None;
-        if name == old || matches!(part, Part::Database(_) | Part::Broker(_)) {
+        if name == old {
             return Vec::new();
         }
         match building::renamed(&session.text, &session.loaded.current_scenario(), part, name) {
-            Ok((text, key)) => {
+            Ok((text, program)) => {
                 let takes_key = building::can_take_key(name);
                 if matches!(part, Part::Outside(_)) && takes_key != building::can_take_key(old) {
                     self.note = Some(MenuNote::TakesKey(takes_key));
                 }
-                self.part = Some(key);
+                let shown = self.part_in(session.loaded.program());
+                self.part = shown.map(|shown| shown.key(&program));
                 vec![Command::Edit(text.into())]
             }
             Err(problem) => {
-                self.note = Some(MenuNote::NotRenamed(name.to_owned(), problem));
+                self.note = Some(MenuNote::NotRenamed(part, name.to_owned(), problem));
                 Vec::new()
             }
         }

@@ -119,3 +119,64 @@ fn each_part_of_the_presets_can_be_renamed_and_the_run_stays() {
     }
     assert_eq!(refused, [""; 0]);
 }
+
+/// Renames the database or broker of a part, and checks that the run and the open menu stay.
+fn rename_owner(model: &mut Model, part: &str, name: &str) {
+    let before = model.session.text.clone();
+    let shown = open_menu(model, part).part.clone().expect("a box");
+    let (kind, old) = shown.owner.expect("an owner");
+    click(model, MenuMessage::RenameOwner(name.to_owned()));
+    assert_eq!(note(model), "", "{part}\n{before}");
+    assert_same_run(&before, &model.session.text, &format!("{kind}:{old}"), name);
+
+    let after = menu(model).part.clone().expect("a box");
+    assert_eq!((after.name, after.owner), (shown.name, Some((kind, name.to_owned()))));
+}
+
+#[test]
+fn a_table_renames_its_database_and_a_queue_its_broker() {
+    let mut model = text(
+        "\
+scenario same-names
+database orders
+  table orders (id int primary key, orders int)
+broker events
+  queue events
+service Shop on orders
+  at 0s
+    insert into orders.orders (id, orders) values (1, 1)
+    publish events.events (id = 1)
+down orders at 5s for 1s
+down events at 7s for 1s
+promise one events.events for each orders.orders matching effect.id = cause.id
+-- end orders.orders: 1 1
+",
+    );
+    rename_owner(&mut model, "table:orders.orders", "zq1z");
+    rename_owner(&mut model, "queue:events.events", "zq2z");
+    for line in [
+        "insert into zq1z.orders (id, orders)",
+        "down zq1z at 5s",
+        "down zq2z at 7s",
+        "promise one zq2z.events for each zq1z.orders",
+        "-- end zq1z.orders: 1 1",
+    ] {
+        assert_has_lines(&model, line);
+    }
+
+    click(&mut model, MenuMessage::RenameOwner("Shop".to_owned()));
+    assert_eq!(note(&model), "The name “Shop” is taken. Choose another one.");
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
+fn the_databases_and_brokers_of_the_presets_can_be_renamed() {
+    for found in crate::sample::slow_presets() {
+        let mut model = preset(found.id);
+        for (kind, name) in [("table:", "zq1z"), ("queue:", "zq2z")] {
+            if let Some(part) = parts(&mut model).into_iter().find(|part| part.starts_with(kind)) {
+                rename_owner(&mut model, &part, name);
+            }
+        }
+    }
+}

@@ -1,4 +1,4 @@
-//! Gives a service, table, queue or outside party another name.
+//! Gives a service, database, broker, table, queue or outside party another name.
 //!
 //! The compiler finds the uses: once the declaration has the new name, each of them is an error. So a column or a variable of the same
 //! spelling stays as it is. The names of instances, the faults and the marks of switches, which it does not check, follow afterwards.
@@ -29,13 +29,13 @@ pub(crate) enum NameProblem {
     OtherMeaning,
 }
 
-/// Returns the text in which the part has this name, and the key that it has then. The run stays the same apart from that name.
+/// Returns the text in which the part has this name, and its program. The run stays the same apart from that name.
 pub(crate) fn renamed(
     text: &str,
     scenario: &Scenario,
     part: Part,
     name: &str,
-) -> Result<(String, String), NameProblem> {
+) -> Result<(String, Program), NameProblem> {
     if !is_well_spelled(part, name) {
         return Err(NameProblem::Spelling);
     }
@@ -44,7 +44,7 @@ pub(crate) fn renamed(
     }
     let text = with_name(text, scenario, part, name).ok_or(NameProblem::OtherMeaning)?;
     match read(&text) {
-        Some(new) if outcome(&new) == outcome(scenario) => Ok((text, part.key(&new.program))),
+        Some(new) if outcome(&new) == outcome(scenario) => Ok((text, Program::clone(&new.program))),
         _ => Err(NameProblem::OtherMeaning),
     }
 }
@@ -93,15 +93,18 @@ pub(super) fn with_name(text: &str, scenario: &Scenario, part: Part, new: &str) 
     let (key, old) = (part.key(program), part.name(program));
     let rename = |text: &str| in_code(text, &key, new);
     let mut text = rename(&with_set_aside_changed(text, &rename))?;
-    if matches!(part, Part::Service(_) | Part::Outside(_)) {
+    if Part::of_party(part.party(program)) == part {
         let name = new.into();
         text = with_faults_changed(&text, &|fault| fault.with_party_renamed(old, &name));
+    }
+    if matches!(part, Part::Service(_) | Part::Outside(_)) {
         text = with_marks_renamed(&text, old, new);
     }
     let changed = parse_if_valid(&text)?.program;
-    if let Some(relation) = part.relation() {
-        let stated = |program: &Program| match part {
-            Part::Queue(_) => format!("-- end queue {}:", part.name(program)),
+    for renamed in std::iter::once(part).chain(part.members(program)) {
+        let Some(relation) = renamed.relation() else { continue };
+        let stated = |program: &Program| match renamed {
+            Part::Queue(_) => format!("-- end queue {}:", renamed.name(program)),
             _ => format!("-- end {}:", program.relation_name(relation)),
         };
         text = text.replace(&stated(program), &stated(&changed));
@@ -122,19 +125,20 @@ fn in_code(text: &str, key: &str, new: &str) -> Option<String> {
     };
 
     let mut uses = Uses::new(text, old, new);
-    uses.take_last_in(declared.last()?.span());
+    uses.is_of_owner = matches!(part, Part::Database(_) | Part::Broker(_));
+    let mut known = vec![declared.last()?.span()];
+    if let Part::Database(_) = part {
+        known.extend(uses_of_database(&editable, part));
+    }
+    uses.take_in_each(known);
     loop {
         let errors = errors_of(&uses.text);
         if errors.is_empty() {
             break;
         }
         let outline = Outline::new(&uses.text);
-        let mut places = Vec::from_iter(errors.iter().map(|error| bytes_of(&outline, error)));
-        // From the end, so that the other places stay true.
-        places.sort_shared_by(|one, other| other.start.cmp(&one.start));
-        places.dedup();
-        let taken = places.into_iter().filter(|place| uses.take_last_in(place.clone()));
-        if taken.count() == 0 {
+        let places = Vec::from_iter(errors.iter().map(|error| bytes_of(&outline, error)));
+        if uses.take_in_each(places) == 0 {
             return None;
         }
     }
@@ -142,6 +146,30 @@ fn in_code(text: &str, key: &str, new: &str) -> Option<String> {
         Part::Service(_) => with_instances_renamed(&uses.text, old, new),
         _ => uses.text,
     })
+}
+
+/// The uses that errors do not lead to. Without its database, each table of a service is an error. And a service with one database takes
+/// any name before a table for a schema.
+fn uses_of_database(editable: &Editable<'_>, database: Part) -> Vec<Range<usize>> {
+    let program = &editable.scenario.program;
+    let name = database.name(program);
+    let tables = database.members(program).into_iter();
+    let qualified = Vec::from_iter(tables.map(|table| format!("{name}.{}", table.name(program))));
+    let qualifies = |at: usize| {
+        let mut rests = qualified
+            .iter()
+            .filter_map(|table| editable.text[at..].strip_prefix(table.as_str()));
+        rests.any(|rest| !rest.starts_with(is_in_word))
+    };
+
+    let mut uses = Vec::new();
+    for service in editable.declared("service") {
+        let connections = service.words.iter().skip(2).filter(|word| word.text == name);
+        let words = service.descendants().into_iter().flat_map(|block| &block.words);
+        let qualifiers = words.filter(|word| qualifies(word.at));
+        uses.extend(connections.chain(qualifiers).map(|word| word.span()));
+    }
+    uses
 }
 
 fn bytes_of(outline: &Outline<'_>, error: &Diagnostic) -> Range<usize> {
@@ -160,6 +188,8 @@ struct Uses<'n> {
     text: String,
     left: Vec<Range<usize>>,
     new: &'n str,
+    /// The name is that of a database or broker.
+    is_of_owner: bool,
 }
 
 impl<'n> Uses<'n> {
@@ -174,13 +204,28 @@ impl<'n> Uses<'n> {
             text: text.to_owned(),
             left: found.filter(is_whole).collect(),
             new,
+            is_of_owner: false,
         }
     }
 
-    /// Replaces the last word that touches these bytes: an owner stands before its table or queue. Returns false if there is none.
-    fn take_last_in(&mut self, bytes: Range<usize>) -> bool {
+    /// Returns the number of words that it has replaced.
+    fn take_in_each(&mut self, mut places: Vec<Range<usize>>) -> usize {
+        // From the end, so that the other places stay true.
+        places.sort_shared_by(|one, other| other.start.cmp(&one.start));
+        places.dedup();
+        places.into_iter().filter(|place| self.take_in(place.clone())).count()
+    }
+
+    /// Replaces one word that touches these bytes. In `orders.orders` the first is the owner, and the last its table. Returns false if there is none.
+    fn take_in(&mut self, bytes: Range<usize>) -> bool {
         let touches = |word: &Range<usize>| word.start < bytes.end && bytes.start < word.end;
-        let Some(index) = self.left.iter().rposition(touches) else {
+        // An unknown owner can be reported at its table.
+        let qualifies = |word: &Range<usize>| self.text.get(word.end..bytes.start) == Some(".");
+        let found = match self.is_of_owner {
+            true => self.left.iter().position(|word| qualifies(word) || touches(word)),
+            false => self.left.iter().rposition(touches),
+        };
+        let Some(index) = found else {
             return false;
         };
         let word = self.left.remove(index);

@@ -41,10 +41,10 @@ pub fn BoxMenu(props: &BoxMenuProps) -> Html {
         }
     });
     let heading = match &menu.part {
-        Some(part) if part.is_editable => html! {
-            <NameField key={menu.number} {language} name={part.name.clone()} is_new={part.is_new} rename={send.reform(MenuMessage::Rename)} />
+        Some(part) => html! {
+            <NameField key={menu.number} label={texts::menu_rename(language)} name={part.name.clone()} is_new={part.is_new}
+                rename={send.reform(MenuMessage::Rename)} />
         },
-        Some(part) => html! { <h2>{ &part.name }</h2> },
         None => html! { <h2>{ &menu.title }</h2> },
     };
     html! {
@@ -62,6 +62,7 @@ pub fn BoxMenu(props: &BoxMenuProps) -> Html {
                 <div class="box-menu-additions" aria-busy={menu.is_busy.then_some("true")}>
                     { for menu.additions.iter().map(|group| additions(group, &send)) }
                 </div>
+                { for menu.part.iter().map(|part| neighbours(part, props)) }
             </div>
             { for menu.part.iter().map(|part| actions(part, props)) }
         </div>
@@ -148,6 +149,28 @@ fn additions(group: &AdditionGroup, send: &Callback<MenuMessage>) -> Html {
     }
 }
 
+/// The tables of a service, or the name of what holds a table or queue. Cards give these little room or none.
+fn neighbours(part: &BoxView, props: &BoxMenuProps) -> Html {
+    let (language, send) = (props.language, props.send.reform(SwitchesMessage::Menu));
+    let table = |(key, name): &(String, String)| {
+        let onclick = sends(&send, MenuMessage::Open(key.clone()));
+        html! { <button type="button" class="link box-menu-part" data-menu-of={key.clone()} {onclick}>{ name }</button> }
+    };
+    html! {
+        <div key={props.menu.number} class="box-menu-neighbours">
+            if let Some((kind, name)) = &part.owner {
+                <span>{ *kind }</span>
+                <NameField label={texts::menu_rename_owner(language, kind)} name={name.clone()} is_new=false
+                    rename={send.reform(MenuMessage::RenameOwner)} />
+            }
+            if !part.tables.is_empty() {
+                <span>{ texts::menu_tables(language, &part.tables.len()) }</span>
+                { for part.tables.iter().map(table) }
+            }
+        </div>
+    }
+}
+
 fn actions(part: &BoxView, props: &BoxMenuProps) -> Html {
     let (language, send) = (props.language, props.send.reform(SwitchesMessage::Menu));
     let of_panels = props.show_state.iter().map(|show| {
@@ -169,7 +192,7 @@ fn actions(part: &BoxView, props: &BoxMenuProps) -> Html {
                 </button>
             }
             <>{ for of_panels }</>
-            if part.is_editable {
+            if part.is_removable {
                 <button type="button" class="box-menu-remove" onclick={sends(&send, MenuMessage::Remove)}>{ texts::remove(language) }</button>
             }
         </div>

@@ -1,13 +1,12 @@
-//! The name of a part at the top of its menu. To type over it renames the part.
+//! The name of a part in a menu. To type over it renames the part.
 
 use crate::app::ui::browser;
 use crate::app::ui::icon::{self, Icon};
-use crate::base::texts::{self, Language};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct NameFieldProps {
-    pub language: Language,
+    pub label: AttrValue,
     pub name: String,
     /// The name is selected at once.
     pub is_new: bool,
@@ -36,7 +35,7 @@ pub(super) fn NameField(props: &NameFieldProps) -> Html {
             browser::set_line(&restored, &name);
         }
     });
-    let label = texts::menu_rename(props.language);
+    let label = &props.label;
     html! {
         <label class="box-menu-name" title={label} onpointerdown={move |_: PointerEvent| tap.set(true)}>
             <input ref={field} type="text" aria-label={label} inputmode={(!*is_tapped).then_some("none")} enterkeyhint="done"

@@ -35,8 +35,12 @@ pub struct BoxView {
     pub kind: &'static str,
     /// Its name is selected for typing over.
     pub is_new: bool,
-    /// It can be renamed and removed, unlike a database or broker.
-    pub is_editable: bool,
+    /// It can be removed, unlike a database or broker.
+    pub is_removable: bool,
+    /// The kind and the name of the database of a table, or of the broker of a queue.
+    pub owner: Option<(&'static str, String)>,
+    /// Key and name of each table of a service's databases. Their lines in a card are too low for a finger.
+    pub tables: Vec<(String, String)>,
     pub is_service: bool,
     /// The entry that opens the panel *Data*: "Show messages".
     pub state: &'static str,
@@ -98,7 +102,9 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
             name: part.name(program).to_owned(),
             kind: texts::part_kind(language, part.kind()),
             is_new: menu.is_new,
-            is_editable: !matches!(part, Part::Database(_) | Part::Broker(_)),
+            is_removable: !matches!(part, Part::Database(_) | Part::Broker(_)),
+            owner: owner(part, program, language),
+            tables: tables(part, program),
             is_service: matches!(part, Part::Service(_)),
             state: texts::menu_show_state(language, part.kind()),
         }),
@@ -107,6 +113,22 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
         is_busy,
         note,
     })
+}
+
+fn owner(part: Part, program: &Program, language: Language) -> Option<(&'static str, String)> {
+    let owner = Part::of_party(part.party(program));
+    (owner != part).then(|| (texts::part_kind(language, owner.kind()), owner.name(program).to_owned()))
+}
+
+fn tables(part: Part, program: &Program) -> Vec<(String, String)> {
+    let Part::Service(service) = part else {
+        return Vec::new();
+    };
+    let databases = program.services[usize::from(service)].databases.iter();
+    let tables = databases.flat_map(|database| Part::Database(*database).members(program));
+    tables
+        .map(|table| (table.key(program), table.name(program).to_owned()))
+        .collect()
 }
 
 /// *Design* has a group for each part, and a database or broker one for each of its own.
@@ -194,9 +216,11 @@ fn addition_groups(additions: &Additions, language: Language) -> Vec<AdditionGro
 fn sentence(note: &MenuNote, part: Part, program: &Program, language: Language) -> String {
     let name = part.name(program);
     match note {
-        MenuNote::NotRenamed(new, NameProblem::Taken) => texts::menu_name_taken(language, new),
-        MenuNote::NotRenamed(new, NameProblem::OtherMeaning) => texts::menu_name_has_meaning(language, new),
-        MenuNote::NotRenamed(_, NameProblem::Spelling) => texts::menu_name_spelling(language, part.kind()).to_owned(),
+        MenuNote::NotRenamed(_, new, NameProblem::Taken) => texts::menu_name_taken(language, new),
+        MenuNote::NotRenamed(_, new, NameProblem::OtherMeaning) => texts::menu_name_has_meaning(language, new),
+        MenuNote::NotRenamed(renamed, _, NameProblem::Spelling) => {
+            texts::menu_name_spelling(language, renamed.kind()).to_owned()
+        }
         MenuNote::TakesKey(true) => texts::menu_takes_key(language, &name),
         MenuNote::TakesKey(false) => texts::menu_takes_no_key(language, &name),
         MenuNote::NotRemoved(Obstacle::NeededBy(other)) => texts::menu_needed_by(language, &name, other),
