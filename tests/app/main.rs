@@ -16,6 +16,7 @@ use std::collections::BTreeMap;
 mod actions;
 mod brokers;
 mod building;
+mod cards;
 mod comparison;
 mod covering;
 mod doubt_buttons;

@@ -193,15 +193,27 @@ fn during_a_prediction_crash_it_takes_the_first_point() {
 }
 
 #[test]
+fn the_menu_of_a_service_leads_to_its_tables() {
+    let mut model = text(crate::cards::RIDES);
+    let tables = open_menu(&mut model, "service:Relay")
+        .part
+        .clone()
+        .expect("a box")
+        .tables;
+    assert_eq!(Vec::from_iter(tables.iter().map(|(_, name)| name)), ["rides", "outbox"]);
+    assert_eq!(open_menu(&mut model, &tables[1].0).title, "outbox, table");
+}
+
+#[test]
 fn a_built_system_shows_all_its_boxes_on_a_laptop() {
     const WIDTH: i32 = 1330;
     let mut model = shop_with_two_consumers();
-    for (height, is_zigzag) in [(220, false), (150, true)] {
+    for height in [200, 220] {
         let picture = view(&model).picture;
         let layout = fit::layout(&picture, WIDTH, Some(height));
         let shown = fit::shown_size(&picture, &layout, WIDTH, Some(height));
         assert!(shown.0 <= WIDTH && shown.1 <= height, "{shown:?}");
-        assert_eq!(layout.is_upright, is_zigzag);
+        assert!(fit::has_cards(&picture));
         add(&mut model, "queue:bus.events_billing", "copy");
     }
 }

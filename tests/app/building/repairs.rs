@@ -1,6 +1,7 @@
 //! *Fix it* leads a built system to green. `REPAIRED=100` tries more systems, `REPAIRED_SEED` names the first.
 
 use super::*;
+use crate::cards::{assert_no_flaws, is_whole_on_laptop};
 use crate::random::Random;
 use crate::random_user::setting;
 use crashpoint::analysis::edits::OfferKind;
@@ -59,6 +60,7 @@ fn repaired(model: &mut Model, offers_max: usize) -> Result<Vec<ChangeView>, Str
             return Err(format!("more than {offers_max} offers"));
         }
         update(model, ResultMessage::TakeChange(0));
+        assert_no_flaws(model);
         taken.push(offer);
     }
     Ok(taken)
@@ -66,6 +68,7 @@ fn repaired(model: &mut Model, offers_max: usize) -> Result<Vec<ChangeView>, Str
 
 fn flaw(seed: u64) -> Option<String> {
     let (mut model, additions) = built(seed);
+    assert_no_flaws(&model);
     let start = model.session.text.clone();
     let result = repaired(&mut model, OFFERS_FOR_EACH_ADDITION * additions);
     let text = &model.session.text;
@@ -76,7 +79,11 @@ fn flaw(seed: u64) -> Option<String> {
         Ok(_) if weakened.any(|line| !line.starts_with("promise at least one mail")) => "a weaker promise".to_owned(),
         Ok(_) if promises(text) != promises(&start) => "another number of promises".to_owned(),
         Ok(taken) => {
-            println!("seed {seed}: {additions} additions, {} offers", taken.len());
+            let picture = if is_whole_on_laptop(&model) { "whole" } else { "scrolls" };
+            println!(
+                "seed {seed}: {additions} additions, {} offers, {picture} on a laptop",
+                taken.len()
+            );
             return None;
         }
     };
@@ -124,4 +131,14 @@ fn the_menu_names_a_second_relay_after_its_service() {
     }
     assert_has_lines(&model, "service Relay on shop");
     assert_has_lines(&model, "service BillingRelay on");
+}
+
+#[test]
+fn a_repair_keeps_the_order_of_the_cards() {
+    let mut model = shop_with_two_consumers();
+    add(&mut model, "service:Billing", "provider");
+    let before = crate::cards::columns(&model);
+    repaired(&mut model, 6).expect("green");
+    assert_has_lines(&model, "service BillingRelay on");
+    assert_eq!(crate::cards::columns(&model), before);
 }

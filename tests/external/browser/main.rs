@@ -67,6 +67,7 @@ mod user;
 mod accessibility;
 mod brokers;
 mod building;
+mod cards;
 mod comparison;
 mod dragging;
 mod dropping;
