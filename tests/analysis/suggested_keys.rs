@@ -108,3 +108,36 @@ service Shop on shop
     let lines = suggested(text);
     assert!(lines.starts_with("promise") && !lines.contains("cause.id"), "{lines}");
 }
+
+#[test]
+fn two_spelled_out_values_are_no_key_just_because_they_are_equal() {
+    let amounts = "\
+scenario equal-amounts
+database shop
+  table orders (id serial primary key, customer int, total int)
+broker bus
+  queue placed
+service Shop on shop
+  at 0s place(5, 40, 40)
+  at 1s place(6, 70, 70)
+  handle place(customer, total, insured)
+    insert into orders (customer, total) values (:customer, :total)
+    publish placed (id = fresh('e'), insured = insured)
+";
+    assert!(!suggested(amounts).contains("cause.total"), "{}", suggested(amounts));
+
+    let numbers = replaced(amounts, "id = fresh('e'), insured = insured", "id = insured");
+    let numbers = numbers.replace("40)", "5)").replace("70)", "6)");
+    assert!(
+        !suggested(&numbers).contains("cause.customer"),
+        "{}",
+        suggested(&numbers)
+    );
+
+    let one_value = replaced(amounts, "insured = insured", "buyer = customer");
+    assert!(
+        suggested(&one_value).contains("effect.buyer = cause.customer"),
+        "{}",
+        suggested(&one_value)
+    );
+}

@@ -17,6 +17,7 @@ use crate::model::program::CAUSE;
 use crate::model::program::value_flow::Link;
 
 pub(super) use quality::KeyQuality;
+use quality::identifies;
 
 /// The fields that an effect and its cause have in common: one or two.
 #[derive(Clone, Debug)]
@@ -104,7 +105,8 @@ impl KeyPart {
         for cause in &causes.fields {
             let mut promised_keys = effects.promised_keys_with(causes);
             let is_promised = promised_keys.any(|key| key.has(&effect.field, &cause.field));
-            let link = link(cause).filter(|link| *link == Link::OneValue || may_be_written_twice);
+            let is_meant = || may_be_written_twice && may_mean_the_same((effects, effect), (causes, cause));
+            let link = link(cause).filter(|link| *link == Link::OneValue || is_meant());
             if link.is_none() && !is_promised {
                 continue;
             }
@@ -127,6 +129,17 @@ impl KeyPart {
         let (effect, cause) = (value(&self.effect, effect_row), value(&self.cause, CAUSE));
         self.form.condition(effect, cause)
     }
+}
+
+/// Two spelled-out values can be equal by chance, as a `total` and an `insured` sum. They need one name, or one must identify the cause.
+fn may_mean_the_same(
+    (effects, effect): (&Observed, &ObservedField),
+    (causes, cause): (&Observed, &ObservedField),
+) -> bool {
+    let (effect, cause) = (&effect.field, &cause.field);
+    // The `body` of a message can be its only field.
+    let is_whole_message = causes.is_queue() && identifies(effect, effects, causes);
+    effect.name().eq_ignore_ascii_case(cause.name()) || identifies(cause, causes, effects) || is_whole_message
 }
 
 /// The forms in which any effect has the value of any cause, each once.

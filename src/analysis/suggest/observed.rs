@@ -55,6 +55,10 @@ impl Observed {
         compared(&self.rows)
     }
 
+    pub fn is_queue(&self) -> bool {
+        matches!(self.relation, Relation::Queue(_))
+    }
+
     pub fn is_numbered(&self, column: &Name) -> bool {
         self.numbered.contains(column)
     }

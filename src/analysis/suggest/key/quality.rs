@@ -105,7 +105,7 @@ fn has_fitting_names(part: &KeyPart, effects: &Observed, causes: &Observed) -> b
 }
 
 /// True if a field of one relation is named like an id or after the other relation, or is part of a unique key.
-fn identifies(field: &Field, relation: &Observed, other: &Observed) -> bool {
+pub(super) fn identifies(field: &Field, relation: &Observed, other: &Observed) -> bool {
     let is_in_key = field.path.is_empty() && relation.is_key(&field.column);
     is_in_key || field.name().to_lowercase().ends_with("id") || other.is_named_by(field.name())
 }
