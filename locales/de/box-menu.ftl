@@ -53,6 +53,7 @@ menu-not-added = Das wurde nicht ergänzt: Es würde schon ohne Absturz ein Vers
 
 ## Umbenennen und Entfernen
 
+menu-kept-name = { $name } wurde nicht umbenannt. { $reason }
 menu-name-taken = Der Name „{ $name }“ ist vergeben. Wähle einen anderen.
 menu-name-has-meaning = „{ $name }“ hat in diesem Programm eine andere Bedeutung. Wähle einen anderen Namen.
 menu-name-spelling = { $kind ->

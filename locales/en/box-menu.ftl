@@ -57,6 +57,8 @@ menu-not-added = This was not added: it would break a promise even without a cra
 
 ## Renaming and removal
 
+# Arguments: $name, $reason
+menu-kept-name = { $name } was not renamed. { $reason }
 menu-name-taken = The name “{ $name }” is taken. Choose another one.
 menu-name-has-meaning = “{ $name }” has another meaning in this program. Choose another name.
 menu-name-spelling = { $kind ->

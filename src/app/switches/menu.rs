@@ -48,6 +48,8 @@ pub(super) struct Menu {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum MenuNote {
     NotRenamed(Part, String, NameProblem),
+    /// The name that a part has kept and the reason, in the menu that an addition has opened since.
+    KeptName(String, Box<MenuNote>),
     /// With its new name, an outside party can take an idempotency key, or no longer can.
     TakesKey(bool),
     NotRemoved(Obstacle),
@@ -142,7 +144,7 @@ impl Menu {
             self.note = Some(MenuNote::NotAdded);
             return Vec::new();
         };
-        self.note = None;
+        let last_note = self.note.take();
         if addition.new_part.is_some() {
             *self = self.next(addition.new_part);
             self.is_new = true;
@@ -150,6 +152,11 @@ impl Menu {
         if addition.replaces_promise {
             let queue = part.name(session.loaded.program());
             self.note = Some(MenuNote::ReplacedPromise(queue.to_owned()));
+        }
+        // The same click may have ended the typing of a name.
+        if let Some(refusal @ MenuNote::NotRenamed(renamed, ..)) = last_note {
+            let name = renamed.name(session.loaded.program());
+            self.note = Some(MenuNote::KeptName(name.to_owned(), Box::new(refusal)));
         }
         vec![Command::Edit(addition.text.into())]
     }

@@ -45,6 +45,22 @@ fn a_service_takes_its_instances_and_faults_along() {
 }
 
 #[test]
+fn an_addition_does_not_hide_that_a_name_was_refused() {
+    let mut model = template(0);
+    let event = offered(&open_menu(&mut model, "service:Shop"))
+        .into_iter()
+        .find(|addition| addition.kind == "event");
+    click(&mut model, MenuMessage::Rename("my shop".to_owned()));
+    click(&mut model, MenuMessage::Add(event.expect("an event").number));
+    assert_has_lines(&model, "publish events");
+    assert!(
+        note(&model).starts_with("Shop was not renamed. A name begins with"),
+        "{}",
+        note(&model)
+    );
+}
+
+#[test]
 fn a_name_that_is_taken_or_invalid_is_refused_with_the_reason() {
     let mut model = preset("O10");
     let before = model.session.text.clone();

@@ -221,6 +221,9 @@ fn sentence(note: &MenuNote, part: Part, program: &Program, language: Language) 
         MenuNote::NotRenamed(renamed, _, NameProblem::Spelling) => {
             texts::menu_name_spelling(language, renamed.kind()).to_owned()
         }
+        MenuNote::KeptName(kept, refusal) => {
+            texts::menu_kept_name(language, kept, &sentence(refusal, part, program, language))
+        }
         MenuNote::TakesKey(true) => texts::menu_takes_key(language, &name),
         MenuNote::TakesKey(false) => texts::menu_takes_no_key(language, &name),
         MenuNote::NotRemoved(Obstacle::NeededBy(other)) => texts::menu_needed_by(language, &name, other),
