@@ -36,6 +36,8 @@ pub struct SystemPicture {
     /// The height with all rows, which the timeline leaves free if it can. Rows that a moved fault adds do not count: the player would move.
     wanted: i32,
     is_wanted_new: bool,
+    /// The picture or its room has changed since it was drawn. Only then do cards leave the place to which the reader has scrolled.
+    is_new: bool,
     layout: Layout,
     /// Width and height at which the layout is drawn.
     shown_size: (i32, i32),
@@ -73,6 +75,7 @@ impl SystemPicture {
 
         // What comes later has priority.
         match self.travel {
+            _ if picture.is_dragged || !self.is_new => {}
             Some(_) => browser::reveal_cards(&self.sheet, &[".breach", ".acting", ".in-use"]),
             None => browser::reveal_cards(&self.sheet, &[".acting", ".tagged", ".breach", &wrong]),
         }
@@ -97,6 +100,7 @@ impl Component for SystemPicture {
             height: None,
             wanted: fit::wanted_height(picture, width),
             is_wanted_new: false,
+            is_new: true,
             shown_size: fit::shown_size(picture, &layout, width, None),
             layout,
             travel: None,
@@ -111,12 +115,14 @@ impl Component for SystemPicture {
         };
         let is_other_width = width != self.width;
         (self.width, self.height, self.travel) = (width, height, None);
+        self.is_new = true;
         self.lay_out(&ctx.props().picture, is_other_width);
         true
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &SystemPictureProps) -> bool {
         let (before, now) = (&before.picture, &ctx.props().picture);
+        self.is_new |= before != now;
         if (&before.wiring, &before.room, before.is_own) != (&now.wiring, &now.room, now.is_own) {
             self.lay_out(
                 now,
@@ -212,6 +218,7 @@ impl Component for SystemPicture {
         if ctx.props().selected.is_none() && self.scrolls() {
             self.reveal_result(&ctx.props().picture);
         }
+        self.is_new = false;
     }
 }
 

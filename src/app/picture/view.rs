@@ -29,6 +29,8 @@ pub struct PictureView {
     pub boxes: Rc<[PictureBox]>,
     /// The system is no preset, so each box that one can add to always says so.
     pub is_own: bool,
+    /// A marker is held. It can be carried to a service, so cards do not scroll meanwhile.
+    pub is_dragged: bool,
     /// "Follow order 1003".
     pub items: Rc<[(ItemId, String)]>,
     /// Says that the play head is beyond the part of the run in which items are followed.
@@ -68,6 +70,7 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
             scene,
             effect,
             text: context.loaded.text.clone(),
+            is_dragged: true,
             ..before.clone()
         };
     }
@@ -87,6 +90,7 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
         spoken: picture::spoken(&wiring, &scene, language).into(),
         boxes: boxes(&wiring, context.program, language).into(),
         is_own: scenarios::find(&scenario.id).is_none(),
+        is_dragged: false,
         wiring: Rc::new(wiring),
         scene,
         effect,

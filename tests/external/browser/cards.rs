@@ -1,7 +1,7 @@
 //! The cards of a large system: whole on a laptop, scrolled to the harm on a phone, and each line takes a click and the bolt.
 
 use crate::accessibility::axe_violations;
-use crate::gestures::Pointer;
+use crate::gestures::{Point, Pointer};
 use crate::page::{Page, with_page};
 use crate::selectors::{MARKERS, TEXT, link_of};
 use serde_json::json;
@@ -121,5 +121,39 @@ fn no_drop_moves_what_is_below_the_line_of_effects() {
             page.settle().await;
             assert_eq!(page.value(PLACES).await, places, "{service}");
         }
+    });
+}
+
+#[test]
+fn cards_stay_where_they_are_under_a_carried_bolt_and_no_broken_promise_is_folded() {
+    const SCROLLED: &str = "document.querySelector('.picture-sheet').scrollLeft";
+    const BROKEN: &str = "[...document.querySelectorAll('.verdict-effect.verdict-wrong > span')].filter((one) => one.offsetWidth).length";
+    let early_ack = RIDES.replace(
+        "  receive ride-requested as m\n",
+        "  receive ride-requested as m\n    early: ack m\n",
+    );
+    with_page(async |page| {
+        page.resize(390, 664).await;
+        open(page, &early_ack.replacen("    commit\n    ack m\n", "    commit\n", 1)).await;
+        page.wait_until("!!document.querySelector('[data-folds]')").await;
+        page.run(&format!("{SCROLLED} = 200")).await;
+
+        let (bolt, dispatch) = (page.handle(0).await, page.centre(&line("service:Dispatch")).await);
+        let other_lane = Point {
+            x: bolt.x - 100.0,
+            y: bolt.y + 45.0,
+        };
+        page.press_and_move(Pointer::Mouse, bolt, &[other_lane, dispatch]).await;
+        assert_eq!(page.value(SCROLLED).await, 200);
+        page.release(Pointer::Mouse).await;
+
+        page.wait_until(&format!("{MARKERS}[0].startsWith('Dispatch ')")).await;
+        page.becomes(BROKEN, 6).await;
+        page.becomes(SIGNS, json!(["←ride-requested", "→Payments"])).await;
+        page.becomes(
+            &are_in_sight("[data-relation=assignments] .breach", ".picture-sheet"),
+            true,
+        )
+        .await;
     });
 }

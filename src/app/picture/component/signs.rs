@@ -22,9 +22,10 @@ pub(super) fn ScrollSigns(props: &ScrollSignsProps) -> Html {
     use_effect_with((props.picture.clone(), props.room), move |_| {
         let measured = sheet.clone();
         let measure = move || setter.set(browser::hidden_cards(&measured));
-        measure();
+        // The result takes its height after this drawing, and so does the picture.
+        let drawn = browser::after(0, measure.clone());
         let scrolls = browser::on_scroll(&sheet, measure);
-        move || drop(scrolls)
+        move || drop((drawn, scrolls))
     });
 
     let button = |card: &HiddenCard| {
@@ -33,7 +34,7 @@ pub(super) fn ScrollSigns(props: &ScrollSignsProps) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| browser::reveal_card(&sheet, index));
         html! {
             <button key={card.arrow} type="button" class={classes!("picture-sign", card.has_breach.then_some("picture-sign-breach"))}
-                title={label.clone()} aria-label={label} data-arrow={card.arrow} {onclick}>{ &card.name }</button>
+                title={label.clone()} aria-label={label} data-arrow={card.arrow} {onclick}><span>{ &card.name }</span></button>
         }
     };
     hidden.iter().map(button).collect()

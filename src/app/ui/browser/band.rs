@@ -68,15 +68,19 @@ impl KeptHeight {
 /// later ones. The first folded entry gets `data-folds`, and the stylesheet does the rest.
 pub fn fold_line(line: &NodeRef) {
     let Some(line) = line.cast::<Element>() else { return };
+    let unfold = || {
+        if let Ok(Some(folded)) = line.query_selector("[data-folds]") {
+            let _ = folded.remove_attribute("data-folds");
+        }
+    };
+    // The entry that was folded may no longer be one that can fold.
+    unfold();
+
     let found = line.query_selector_all("[data-rest]");
-    let entries: Vec<Element> = found.iter().flat_map(elements).collect();
-    for first_folded in (0..=entries.len()).rev() {
-        for (index, entry) in entries.iter().enumerate() {
-            let _ = entry.toggle_attribute_with_force("data-folds", index == first_folded);
-        }
-        if !exceeds_least_height(&line) {
-            break;
-        }
+    let mut entries: Vec<Element> = found.iter().flat_map(elements).collect();
+    while let Some(entry) = entries.pop().filter(|_| exceeds_least_height(&line)) {
+        unfold();
+        let _ = entry.set_attribute("data-folds", "");
     }
 }
 
