@@ -243,7 +243,8 @@ fn a_built_system_a_story_with_an_addition_and_a_doubted_relay_open_as_stored() 
 #[test]
 fn a_reload_at_the_run_of_a_doubt_opens_the_text_behind_it_and_stores_no_copy() {
     const FOLDER: &str = "597a18e/page";
-    let [fragment, text] = ["fragment", "text"].map(|key| stored(FOLDER, "sessionStorage", &format!("behind-address.{key}")));
+    let [fragment, text] =
+        ["fragment", "text"].map(|key| stored(FOLDER, "sessionStorage", &format!("behind-address.{key}")));
     let at_run = start_at(&format!("#{fragment}"));
     assert!(app::open(&at_run).0.session.text.contains("order by"));
 
