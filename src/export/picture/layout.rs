@@ -23,8 +23,10 @@ pub(crate) const SMALLEST_PERCENT: i32 = 75;
 /// The size at which the type of cards is still 11 pixels high.
 pub(crate) const SMALLEST_CARDS_PERCENT: i32 = 92;
 const CARDS_SERVICES_MIN: usize = 4;
-/// The picture's width in a window of 1366 pixels.
+/// The picture's room in a window of 1366 × 680 pixels. The lane of each service takes from its height.
 const LAPTOP_WIDTH: i32 = 1330;
+const LAPTOP_HEIGHT: i32 = 300;
+const LANE: i32 = 20;
 /// A phone has the zigzag for each program: it is lower.
 const COLUMNS_WIDTH_MIN: i32 = 500;
 /// Above the boxes, where their tags stand, and below them.
@@ -122,7 +124,8 @@ impl Layout {
         for relation in unharmed.relations.values_mut() {
             relation.rows_min = 0;
         }
-        Layout::in_columns(wiring, &unharmed, 1, true, LAPTOP_WIDTH).is_some_and(|layout| layout.height <= HEIGHT_MAX)
+        let height = LAPTOP_HEIGHT - LANE * room.services.len() as i32;
+        Layout::in_columns(wiring, &unharmed, 1, true, LAPTOP_WIDTH).is_some_and(|layout| layout.height <= height)
     }
 
     /// Folds spare rows until the picture is no higher than `height`, as far as they may fold.

@@ -80,6 +80,15 @@ fn the_stories_and_smaller_presets_keep_their_boxes() {
 }
 
 #[test]
+fn a_small_system_of_ones_own_keeps_its_columns_as_long_as_they_fit_on_a_laptop() {
+    let payment = include_str!("../../../src/app/saved/templates/payment.crash");
+    assert!(!fit::has_cards(&view(&text(payment)).picture));
+
+    let higher = payment.replace("outside bank", "outside fraud (id int)\noutside bank");
+    assert!(fit::has_cards(&view(&text(&higher)).picture));
+}
+
+#[test]
 #[ignore = "slow: make test-all"]
 fn systems_of_real_size_are_whole_on_a_laptop() {
     for text in [RIDES, SAGA, FAN_OUT, PARCEL_LABELS, USAGE_BILLING, FOUR_BUILT, HOTEL] {

@@ -33,7 +33,7 @@ pub(super) fn ScrollSigns(props: &ScrollSignsProps) -> Html {
         let (sheet, index) = (props.sheet.clone(), card.index);
         let onclick = Callback::from(move |_: MouseEvent| browser::reveal_card(&sheet, index));
         html! {
-            <button key={card.arrow} type="button" class={classes!("picture-sign", card.has_breach.then_some("picture-sign-breach"))}
+            <button key={card.arrow} type="button" class={classes!("scroll-sign", "picture-sign", card.has_breach.then_some("scroll-sign-breach"))}
                 title={label.clone()} aria-label={label} data-arrow={card.arrow} {onclick}><span>{ &card.name }</span></button>
         }
     };

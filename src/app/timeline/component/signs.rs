@@ -19,7 +19,7 @@ pub(super) fn signs(sight: Sight<'_>, surface: &Surface, language: Language) -> 
         let viewport = surface.viewport.clone();
         let onclick = Callback::from(move |_: MouseEvent| viewport.scroll_lanes(|_, _| sign.target));
         html! {
-            <button key={side} type="button" class={classes!("lanes-sign", side, sign.is_at_right.then_some("lanes-sign-right"), sign.has_breach.then_some("lanes-sign-breach"))}
+            <button key={side} type="button" class={classes!("scroll-sign", "lanes-sign", side, sign.is_at_right.then_some("lanes-sign-right"), sign.has_breach.then_some("scroll-sign-breach"))}
                 title={label.clone()} aria-label={label} data-arrow={arrow} {onclick}>{ sign.name }</button>
         }
     };
