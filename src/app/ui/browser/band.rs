@@ -43,7 +43,8 @@ impl KeptHeight {
             element.get_bounding_client_rect().height()
         };
         let least = if self.is_open { optional.len() } else { 0 };
-        if let Ok(Some(paragraphs)) = element.query_selector("[data-may-run-in]") {
+        // A band that is held keeps its place anyway, and each step of a drag would need two more layouts.
+        if may_grow && let Ok(Some(paragraphs)) = element.query_selector("[data-may-run-in]") {
             let _ = paragraphs.remove_attribute("data-runs-in");
             show(least);
             let _ = paragraphs.toggle_attribute_with_force("data-runs-in", exceeds_least_height(&paragraphs));
