@@ -38,7 +38,7 @@ impl KeyForm {
         }
     }
 
-    /// True if the value is a word of its own: 1001 is one in `evt-1001`, but 1 is none in `M1`.
+    /// True if the value is a whole word, as 1001 in `evt-1001`. False for the 1 in `M1`.
     pub fn is_whole_word(&self) -> bool {
         match self {
             KeyForm::Equal => true,

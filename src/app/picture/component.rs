@@ -73,7 +73,7 @@ impl SystemPicture {
             return browser::reveal_first_within(&self.sheet, &wanted);
         }
 
-        // What comes later has priority.
+        // The last selector has the highest priority.
         match self.travel {
             _ if picture.is_dragged || !self.is_new => {}
             Some(_) => browser::reveal_cards(&self.sheet, &[".breach", ".acting", ".in-use"]),

@@ -23,7 +23,7 @@ pub(super) use arrows::{Arrow, ArrowKind};
 pub(super) use lines::{Card, CardLine, LineId, find};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Flow {
+pub(super) struct CardFlow {
     /// Those of services first, each kind as declared.
     pub cards: Vec<Card>,
     pub arrows: Vec<Arrow>,
@@ -32,8 +32,8 @@ pub(super) struct Flow {
     column_of_card: Vec<usize>,
 }
 
-impl Flow {
-    pub fn of(program: &Program, wires: &[Wire]) -> Flow {
+impl CardFlow {
+    pub fn of(program: &Program, wires: &[Wire]) -> CardFlow {
         let mut cards = service_cards(program, wires);
         add_lone_databases(program, &mut cards);
         for outside in 0..program.outsides.len() as u16 {
@@ -50,7 +50,7 @@ impl Flow {
         for (number, column) in columns.iter().enumerate() {
             column.iter().for_each(|card| column_of_card[*card] = number);
         }
-        Flow {
+        CardFlow {
             cards,
             arrows,
             columns,

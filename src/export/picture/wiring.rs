@@ -1,6 +1,6 @@
 //! Boxes, wires and columns of a program.
 
-use super::cards::Flow;
+use super::cards::CardFlow;
 use super::columns::Columns;
 use super::wires::{self, Wire, WireTarget};
 use crate::base::sorting::SharedSort;
@@ -62,7 +62,7 @@ pub struct Wiring {
     pub(super) nodes: Vec<Node>,
     pub(super) wires: Vec<Wire>,
     /// The same program as cards.
-    pub(super) flow: Flow,
+    pub(super) flow: CardFlow,
     pub(super) is_excerpt: bool,
 }
 
@@ -75,7 +75,7 @@ impl Wiring {
             .collect();
         Wiring {
             nodes,
-            flow: Flow::of(program, &wires),
+            flow: CardFlow::of(program, &wires),
             wires,
             is_excerpt: false,
         }

@@ -216,7 +216,7 @@ impl<'n> Uses<'n> {
         places.into_iter().filter(|place| self.take_in(place.clone())).count()
     }
 
-    /// Replaces one word that touches these bytes. In `orders.orders` the first is the owner, and the last its table. Returns false if there is none.
+    /// Replaces one word that touches these bytes. In `orders.orders` the first is the owner, and the last its table. Returns false if no word is there.
     fn take_in(&mut self, bytes: Range<usize>) -> bool {
         let touches = |word: &Range<usize>| word.start < bytes.end && bytes.start < word.end;
         // An unknown owner can be reported at its table.

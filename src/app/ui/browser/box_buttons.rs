@@ -14,7 +14,7 @@ fn buttons() -> Vec<(String, Element)> {
 }
 
 pub fn has_box_button(key: &str) -> bool {
-    buttons().iter().any(|(own, _)| own == key)
+    buttons().iter().any(|(other, _)| other == key)
 }
 
 /// An open menu, and the place of its box among the others.
@@ -29,7 +29,7 @@ impl MenuOfBox {
         let menu = document().query_selector(".box-menu").ok()??;
         let key = menu.get_attribute("data-menu-for")?;
         let keys = Vec::from_iter(buttons().into_iter().map(|(key, _)| key));
-        let place = keys.iter().position(|own| *own == key)?;
+        let place = keys.iter().position(|other| *other == key)?;
         Some(MenuOfBox { menu, keys, place })
     }
 
@@ -45,7 +45,7 @@ impl MenuOfBox {
             return Some(left.swap_remove(self.place).1);
         }
         let distance = |key: &String| {
-            let place = self.keys.iter().position(|own| own == key);
+            let place = self.keys.iter().position(|other| other == key);
             place.map_or(usize::MAX, |place| place.abs_diff(self.place))
         };
         let (_, button) = left.into_iter().min_by_key(|(key, _)| distance(key))?;

@@ -7,7 +7,7 @@ mod arrows;
 pub(in crate::export::picture) mod sizes;
 
 use super::{Layout, MARGIN, PlacedNode, SMALLEST_CARDS_PERCENT};
-use crate::export::picture::cards::{CardLine, Flow};
+use crate::export::picture::cards::{CardFlow, CardLine};
 use crate::export::picture::room::Room;
 use crate::export::picture::wiring::Wiring;
 use crate::model::program::Relation;
@@ -74,7 +74,7 @@ pub(super) fn layout(wiring: &Wiring, room: &Room, width: i32, height: i32) -> L
 }
 
 /// Gives rows to the tables as far as this size has room for them.
-fn fitted<'a>(mut sizes: CardSizes<'a>, flow: &Flow, (width, height): (i32, i32)) -> CardSizes<'a> {
+fn fitted<'a>(mut sizes: CardSizes<'a>, flow: &CardFlow, (width, height): (i32, i32)) -> CardSizes<'a> {
     let height = height.max(highest(&sizes, flow));
     let whole = sizes.with_all_rows();
     if highest(&whole, flow) <= height && least_width(&whole, flow) <= width {
@@ -119,7 +119,7 @@ fn column_height(sizes: &CardSizes<'_>, column: &[usize]) -> i32 {
     column.iter().map(|card| sizes.of_card(*card).height + GAP).sum::<i32>() - GAP
 }
 
-fn highest(sizes: &CardSizes<'_>, flow: &Flow) -> i32 {
+fn highest(sizes: &CardSizes<'_>, flow: &CardFlow) -> i32 {
     let heights = flow.columns.iter().map(|column| column_height(sizes, column));
     heights.max().unwrap_or(0)
 }
@@ -129,13 +129,13 @@ fn least_column_width(sizes: &CardSizes<'_>, column: &[usize]) -> i32 {
     widths.max().unwrap_or(0)
 }
 
-fn least_width(sizes: &CardSizes<'_>, flow: &Flow) -> i32 {
+fn least_width(sizes: &CardSizes<'_>, flow: &CardFlow) -> i32 {
     let widths = flow.columns.iter().map(|column| least_column_width(sizes, column));
     widths.sum()
 }
 
 /// Each column gets its ample width as long as all together stay within `width`.
-fn column_widths(sizes: &CardSizes<'_>, flow: &Flow, width: i32) -> Vec<i32> {
+fn column_widths(sizes: &CardSizes<'_>, flow: &CardFlow, width: i32) -> Vec<i32> {
     let mut spare = width - least_width(sizes, flow);
     let mut widths = Vec::new();
     for column in &flow.columns {
@@ -153,7 +153,7 @@ fn column_widths(sizes: &CardSizes<'_>, flow: &Flow, width: i32) -> Vec<i32> {
 }
 
 /// The space before each column and behind the last. Arrows that pass down or up in it can make it wider than `between`.
-fn gutters(flow: &Flow, between: i32) -> Vec<i32> {
+fn gutters(flow: &CardFlow, between: i32) -> Vec<i32> {
     let last = flow.columns.len();
     let gutter = |number: usize| {
         let least = if number == 0 || number == last { EDGE } else { between };
@@ -162,7 +162,7 @@ fn gutters(flow: &Flow, between: i32) -> Vec<i32> {
     (0..=last).map(gutter).collect()
 }
 
-fn widest_gutters(flow: &Flow, width: i32) -> Vec<i32> {
+fn widest_gutters(flow: &CardFlow, width: i32) -> Vec<i32> {
     let steps = (GUTTER_MIN..=GUTTER_MAX).rev().step_by(4);
     let mut all = steps.map(|between| gutters(flow, between));
     let fitting = all.find(|gutters| gutters.iter().sum::<i32>() <= width);
@@ -170,7 +170,7 @@ fn widest_gutters(flow: &Flow, width: i32) -> Vec<i32> {
 }
 
 /// Moves the cards of a column down to where their first arrow comes in level, as far as the others and the limits allow.
-fn place_down(flow: &Flow, number: usize, nodes: &mut [PlacedNode], (top, bottom): (i32, i32)) {
+fn place_down(flow: &CardFlow, number: usize, nodes: &mut [PlacedNode], (top, bottom): (i32, i32)) {
     let column = &flow.columns[number];
     let mut tops = Vec::new();
     let mut free = top;

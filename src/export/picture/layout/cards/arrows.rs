@@ -4,7 +4,7 @@
 //! detours share a stretch, except at a line that both leave or enter.
 
 use super::sizes::{HEAD, ROW, SERVICE};
-use crate::export::picture::cards::{Arrow, Flow, LineId};
+use crate::export::picture::cards::{Arrow, CardFlow, LineId};
 use crate::export::picture::layout::PlacedNode;
 use crate::export::picture::layout::routes::RoutePoint;
 
@@ -15,21 +15,21 @@ const LEAVING: i32 = 9;
 const ENTERING: i32 = 13;
 const BELOW: i32 = 12;
 
-fn is_detour(flow: &Flow, arrow: &Arrow) -> bool {
+fn is_detour(flow: &CardFlow, arrow: &Arrow) -> bool {
     flow.column_of(arrow.from.card) + 1 != flow.column_of(arrow.to.card)
 }
 
-fn detours(flow: &Flow) -> impl Iterator<Item = &Arrow> {
+fn detours(flow: &CardFlow) -> impl Iterator<Item = &Arrow> {
     flow.arrows.iter().filter(|arrow| is_detour(flow, arrow))
 }
 
 /// The most that the detours add to the height of the picture.
-pub fn height_below(flow: &Flow) -> i32 {
+pub fn height_below(flow: &CardFlow) -> i32 {
     detours(flow).count() as i32 * APART
 }
 
 /// The width that the detours need before a column.
-pub fn width_in_gutter(flow: &Flow, column: usize) -> i32 {
+pub fn width_in_gutter(flow: &CardFlow, column: usize) -> i32 {
     let leaving = detours(flow).filter(|arrow| flow.column_of(arrow.from.card) + 1 == column);
     let entering = detours(flow).filter(|arrow| flow.column_of(arrow.to.card) == column);
     let width = |count: usize, first: i32| if count > 0 { first + count as i32 * APART } else { 0 };
@@ -48,7 +48,7 @@ pub fn y_of(nodes: &[PlacedNode], id: LineId) -> i32 {
 }
 
 /// Returns the points of each arrow.
-pub fn routed(flow: &Flow, nodes: &[PlacedNode]) -> Vec<Vec<RoutePoint>> {
+pub fn routed(flow: &CardFlow, nodes: &[PlacedNode]) -> Vec<Vec<RoutePoint>> {
     let mut ways: Vec<Vec<RoutePoint>> = Vec::new();
     for arrow in &flow.arrows {
         let start = (nodes[arrow.from.card].frame.right(), y_of(nodes, arrow.from));
