@@ -172,7 +172,8 @@ fn uses_of_database(editable: &Editable<'_>, database: Part) -> Vec<Range<usize>
     uses
 }
 
-fn bytes_of(outline: &Outline<'_>, error: &Diagnostic) -> Range<usize> {
+/// The place of an error in the text.
+pub(super) fn bytes_of(outline: &Outline<'_>, error: &Diagnostic) -> Range<usize> {
     let start = outline.line_start(error.line);
     let byte_of = |column: u32| {
         let character = outline.text[start..]

@@ -2,9 +2,10 @@
 //! any other line that still needs the part.
 
 use super::extent::Obstacle;
+use crate::analysis::edits::building::renaming::bytes_of;
 use crate::analysis::edits::editable::name_before_columns;
+use crate::language::errors_of;
 use crate::language::outline::{Block, Outline, Splice, Word, Words};
-use crate::language::{Diagnostic, errors_of};
 
 pub(super) fn without_dangling(mut text: String) -> Result<String, Obstacle> {
     while let Some(error) = errors_of(&text).into_iter().next() {
@@ -24,18 +25,10 @@ pub(super) fn without_dangling(mut text: String) -> Result<String, Obstacle> {
             Some(member) if declaration.is("broker") => return Err(Obstacle::NeededBy(member.name().to_owned())),
             _ => return Err(Obstacle::NeededBy(declaration.name().to_owned())),
         };
-        let item = without_item(&items(dangling), byte_of(&outline, &error));
+        let item = without_item(&items(dangling), bytes_of(&outline, &error).start);
         text = outline.spliced(vec![item.unwrap_or_else(|| (outline.lines(dangling), String::new()))]);
     }
     Ok(text)
-}
-
-fn byte_of(outline: &Outline<'_>, error: &Diagnostic) -> usize {
-    let start = outline.line_start(error.line);
-    let before = outline.text[start..]
-        .chars()
-        .take(error.column.saturating_sub(1) as usize);
-    start + before.map(char::len_utf8).sum::<usize>()
 }
 
 /// The places of `allow differences in`, or the changes of `alter table`. Other lines are no lists.
