@@ -121,7 +121,21 @@ fn entry_noun(program: &Program, relation: Relation, language: Language) -> Stri
         None if nouns::is_translated(language) || name.ends_with("ed") => {
             texts::entry_noun(language, nouns::kind(relation)).to_owned()
         }
-        None => own_noun(name, language).unwrap_or_else(|| name.to_owned()),
+        None => own_noun(name, language)
+            .or_else(|| own_noun(topic_name(program, relation)?, language))
+            .unwrap_or_else(|| name.to_owned()),
+    }
+}
+
+/// The name of the only topic that fills a queue. It says what the messages are, where the queue is named after its reader.
+fn topic_name(program: &Program, relation: Relation) -> Option<&str> {
+    let Relation::Queue(queue) = relation else {
+        return None;
+    };
+    let mut topics = program.topics.iter().filter(|topic| topic.queues.contains(&queue));
+    match (topics.next(), topics.next()) {
+        (Some(topic), None) => Some(&topic.name),
+        _ => None,
     }
 }
 

@@ -255,3 +255,24 @@ promise at most one box.bookings for each box.bookings matching effect.seat = ca
         "The promise counts 2 entries in the table “bookings” for booking 1."
     );
 }
+
+#[test]
+fn a_message_in_the_queue_of_a_subscriber_is_named_after_its_topic() {
+    let (scenario, _, findings) = judged(
+        "scenario T
+database billing
+  table invoices (order_id int)
+broker bus
+  queue to_billing
+  topic orders to to_billing
+service Shop
+  at 0s publish orders (id = 7)
+service Billing on billing
+  receive to_billing as m
+    ack m
+promise one billing.invoices for each bus.to_billing matching effect.order_id = cause.id
+",
+    );
+    let name = verdict::subject_name(&findings[0].subject, &scenario.program, Language::En);
+    assert_eq!(name, "order 7");
+}
