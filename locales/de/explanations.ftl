@@ -154,6 +154,7 @@ why-read-too-early = { $who } führte { $step } aus, bevor die Zeile in { $place
 why-left-in-memory = { $who } hatte den Rest der Arbeit im Arbeitsspeicher, und den löscht ein Absturz oder Stopp.
 why-only-in-memory = Was sonst zu tun ist, steht nur im Arbeitsspeicher.
 why-closed-before = { $write }, bevor die Arbeit getan war. { $cause }, und nichts holt sie nach.
+why-after-deadline = Ein Timer würde die Arbeit später erledigen, aber `until` beendet den Lauf vorher. `until { $until }` wartet auf diesen Timer.
 why-closed-without-effect = { $write }, ohne die Arbeit getan zu haben.
 why-deleted-unsent = { $who } löschte die Zeile in { $place }, bevor sie verarbeitet war.
 why-acked-before = { $who } bestätigte die Nachricht, bevor die Arbeit getan war. { $cause }, und die Queue stellt sie nicht noch einmal zu.

@@ -245,6 +245,7 @@ why-left-in-memory = { $who } kept the rest of the work in its memory, and a cra
 why-only-in-memory = Only its memory knows what else is to do.
 # Arguments: $cause, $write
 why-closed-before = { $write } before the work was done. { $cause }, and nothing makes up for it.
+why-after-deadline = A timer would do the work later, but `until` ends the run first. `until { $until }` waits for that timer.
 why-closed-without-effect = { $write } without having done the work.
 # Arguments: $place, $who
 why-deleted-unsent = { $who } deleted the row in { $place } before it was processed.

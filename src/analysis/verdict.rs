@@ -47,7 +47,7 @@ pub(super) mod item_key;
 mod items;
 pub(super) mod join;
 pub(super) mod label;
-mod later;
+pub(super) mod later;
 mod leftovers;
 mod note;
 mod nouns;

@@ -39,9 +39,10 @@ mod unread_row;
 mod wrong_value;
 
 use crate::analysis::journey::Journeys;
-use crate::analysis::verdict::{Finding, signature};
+use crate::analysis::verdict::{Finding, later, signature};
 use crate::base::fact::EventId;
-use crate::base::texts::Language;
+use crate::base::texts::{self, Language};
+use crate::base::value::Duration;
 use crate::engine::simulation::Trace;
 use crate::model::program::{Program, Relation, Scenario};
 use case::Case;
@@ -138,7 +139,7 @@ impl<'a> Explainer<'a> {
         let subject = &case::items(&self.query(), finding, self.scenario);
         let trace = self.query().about(subject);
         let case = Case::new(&trace, &self.counterfactuals, finding);
-        let reason = self.reason(&case);
+        let reason = self.reason(&case).and(self.ends_with_later_until(&case));
         let decisive = reason.events.first().copied();
         let others = case.journey.shown_with(&reason.events, &finding.facts);
         let others = others.into_iter().filter(|event| Some(*event) != decisive);
@@ -173,6 +174,15 @@ impl<'a> Explainer<'a> {
             let others = (!blame.smallest().is_empty()).then(|| self.counterfactuals.findings_with(&[]));
             let is_wrong_anyway = others.flatten().iter().flatten().any(|own| case.is_other_value(own));
             trace.only_faults(case.how_far(), &blame, is_wrong_anyway)
+        })
+    }
+
+    /// Limits the reason to the written `until`, which is a deadline: a timer does the work later.
+    fn ends_with_later_until(&self, case: &Case<'_, '_>) -> Option<Reason> {
+        let until = later::until_that_ends(case.finding, self.scenario, &self.trace.last)?;
+        let until = Duration(until).to_string();
+        Reason::new(case.trace, [], |words| {
+            texts::why_after_deadline(words.language, &until)
         })
     }
 

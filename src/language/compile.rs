@@ -90,9 +90,14 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
         settings: Rc::new(settings),
     };
     // The code of a text with errors has gaps, and never runs.
-    if program.until.is_none() && diagnostics.is_empty() && poll_waits_for_time(&program) {
-        program.until = Some(file.timers.until());
-        Rc::make_mut(&mut program.settings).end_by_timers = Some(file.timers.clone());
+    if diagnostics.is_empty() && poll_waits_for_time(&program) {
+        let settings = Rc::make_mut(&mut program.settings);
+        if program.until.is_some() {
+            settings.wait_for_cut_off = file.timers.wait_for_cut_off();
+        } else {
+            program.until = Some(file.timers.until());
+            settings.end_by_timers = Some(file.timers.clone());
+        }
     }
     let scenario = Scenario {
         id: head.id.clone().unwrap_or_else(|| Name::from("")),

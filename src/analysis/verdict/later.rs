@@ -102,6 +102,16 @@ pub(super) fn until_after_timers(scenario: &Scenario) -> Option<Millis> {
     Some(round_time_after(timers.until().saturating_add(timers.longest_wait())))
 }
 
+/// The `until` with which a finding goes away, if a written one ends the run before a poller finds the row old enough.
+pub(in crate::analysis) fn until_that_ends(finding: &Finding, scenario: &Scenario, world: &World) -> Option<Millis> {
+    let wait = scenario.program.settings.wait_for_cut_off?;
+    if wait <= world.now() {
+        return None;
+    }
+    let ended = take_those_before_timer(scenario, world, None, &mut vec![finding.clone()]);
+    (!ended.is_empty()).then(|| round_time_after(world.now().saturating_add(wait)))
+}
+
 /// The sorted keys of the findings in a world.
 fn identities(scenario: &Scenario, world: &World) -> Vec<(usize, bool, String)> {
     let mut keys = Vec::from_iter(judge(scenario, world).iter().map(identity));

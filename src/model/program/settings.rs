@@ -34,6 +34,8 @@ pub struct Settings {
     pub(crate) defaults: Vec<UsedDefault>,
     /// Set if the end of the run is not from the text, but from these times.
     pub(crate) end_by_timers: Option<Timers>,
+    /// See [`Timers::wait_for_cut_off`]. Set only under a written `until`, and if a poll compares with the clock.
+    pub(crate) wait_for_cut_off: Option<crate::base::value::Millis>,
     /// Set only by a check that asks whether a result rests on the usual rule.
     pub(crate) other_rule: Option<OtherRule>,
     pub(crate) allowed_differences: Vec<AllowedDifference>,

@@ -21,7 +21,7 @@ fn verdict(text: &str) -> Verdict {
 fn advised_until(text: &str) -> String {
     let (_, printed) = command(&["run"], text);
     let advice = printed
-        .split_once("was still open. `until ")
+        .split_once(". `until ")
         .and_then(|(_, rest)| rest.split_once('`'));
     advice.unwrap_or_else(|| panic!("an until: {printed}")).0.to_owned()
 }
@@ -35,9 +35,12 @@ fn a_sweeper_with_a_long_cut_off_is_not_lost() {
 }
 
 #[test]
-fn a_written_until_is_a_deadline() {
-    let text = with_until(&crashed("24h"), "1min");
+fn a_written_until_is_a_deadline_whose_cause_names_a_later_one() {
+    let text = with_until(&crashed("3h"), "10min");
     assert_eq!(verdict(&text), Verdict::Broken(FindingKind::Lost));
+
+    let advised = advised_until(&text);
+    assert_eq!(verdict(&with_until(&crashed("3h"), &advised)), Verdict::Healthy);
 }
 
 #[test]
@@ -55,6 +58,9 @@ fn a_wait_counts_however_it_is_written() {
 fn a_slow_timer_that_repairs_nothing_leaves_the_loss() {
     let text = replaced(&crashed("24h"), "set state = 'new' where", "set state = 'failed' where");
     assert_eq!(verdict(&text), Verdict::Broken(FindingKind::Lost));
+
+    let (_, printed) = command(&["run"], &with_until(&text, "10min"));
+    assert!(printed.contains("Lost") && !printed.contains("timer would"), "{printed}");
 }
 
 #[test]

@@ -53,10 +53,15 @@ impl Timers {
         self.longest().filter(|time| !self.is_awaited(*time))
     }
 
-    /// The time for which work can lie until a poller takes it up again: the longest age and one round of the slowest poller, or any longer time.
+    /// The time until a poller finds a row old enough: the longest age, and one round of the slowest poller.
+    pub fn wait_for_cut_off(&self) -> Option<Millis> {
+        let age = self.ages.iter().max()?;
+        Some(age.saturating_add(self.slowest_poll))
+    }
+
+    /// The time for which work can lie until a timer takes it up again.
     pub fn longest_wait(&self) -> Millis {
-        let age = self.ages.iter().copied().max().unwrap_or(0);
-        age.saturating_add(self.slowest_poll).max(self.longest().unwrap_or(0))
+        self.wait_for_cut_off().max(self.longest()).unwrap_or(0)
     }
 
     pub fn longest(&self) -> Option<Millis> {
