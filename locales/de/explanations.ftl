@@ -67,6 +67,7 @@ why-others-play-no-part = { $count ->
 why-also-enough = Auch das allein genügt: { $faults }
 why-too-long-to-compare = Die Vergleichsläufe sind zu lang, um zu prüfen, welche Störungen dafür nötig sind.
 why-harmful-write = { $write }. Ohne diese Anweisung wird kein Versprechen gebrochen.
+why-after-deadline = Ein Timer würde die Arbeit später erledigen, aber `until` beendet den Lauf vorher. `until { $until }` wartet auf diesen Timer.
 # Kein Grund passt.
 why-unknown = Keine bekannte Ursache passt zu diesem Lauf.
 why-journey-cut = Der Lauf ist zu lang, um die Spur bis zum Ende zu verfolgen.
@@ -154,7 +155,6 @@ why-read-too-early = { $who } führte { $step } aus, bevor die Zeile in { $place
 why-left-in-memory = { $who } hatte den Rest der Arbeit im Arbeitsspeicher, und den löscht ein Absturz oder Stopp.
 why-only-in-memory = Was sonst zu tun ist, steht nur im Arbeitsspeicher.
 why-closed-before = { $write }, bevor die Arbeit getan war. { $cause }, und nichts holt sie nach.
-why-after-deadline = Ein Timer würde die Arbeit später erledigen, aber `until` beendet den Lauf vorher. `until { $until }` wartet auf diesen Timer.
 why-closed-without-effect = { $write }, ohne die Arbeit getan zu haben.
 why-deleted-unsent = { $who } löschte die Zeile in { $place }, bevor sie verarbeitet war.
 why-acked-before = { $who } bestätigte die Nachricht, bevor die Arbeit getan war. { $cause }, und die Queue stellt sie nicht noch einmal zu.

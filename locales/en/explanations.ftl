@@ -105,6 +105,7 @@ why-others-play-no-part = { $count ->
 why-also-enough = This alone is enough, too: { $faults }
 why-too-long-to-compare = The runs to compare are too long to find out which faults this needs.
 why-harmful-write = { $write }. Without that statement, no promise breaks.
+why-after-deadline = A timer would do the work later, but `until` ends the run first. `until { $until }` waits for that timer.
 # No reason fits.
 why-unknown = No known cause fits this run.
 why-journey-cut = The run is too long to follow it to the end.
@@ -245,7 +246,6 @@ why-left-in-memory = { $who } kept the rest of the work in its memory, and a cra
 why-only-in-memory = Only its memory knows what else is to do.
 # Arguments: $cause, $write
 why-closed-before = { $write } before the work was done. { $cause }, and nothing makes up for it.
-why-after-deadline = A timer would do the work later, but `until` ends the run first. `until { $until }` waits for that timer.
 why-closed-without-effect = { $write } without having done the work.
 # Arguments: $place, $who
 why-deleted-unsent = { $who } deleted the row in { $place } before it was processed.

@@ -60,7 +60,10 @@ fn a_slow_timer_that_repairs_nothing_leaves_the_loss() {
     assert_eq!(verdict(&text), Verdict::Broken(FindingKind::Lost));
 
     let (_, printed) = command(&["run"], &with_until(&text, "10min"));
-    assert!(printed.contains("Lost") && !printed.contains("timer would"), "{printed}");
+    assert!(
+        printed.contains("Lost") && !printed.contains("timer would"),
+        "{printed}"
+    );
 }
 
 #[test]
