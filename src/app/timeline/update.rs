@@ -40,7 +40,11 @@ pub fn update(state: &mut TimelineState, message: TimelineMessage, session: &Ses
         TimelineMessage::DropCrash { lane, position } => drop_crash(session, lane, position),
         TimelineMessage::CrashService(service) => strike(state, session, service, service_crash::moved_crash(session)),
         TimelineMessage::DropOnBox { marker, part } => match Part::find(session.loaded.program(), &part) {
-            Some(Part::Service(service)) if session.has_menus() => strike(state, session, service, marker),
+            Some(Part::Service(service)) if session.has_menus() => {
+                let mut commands = strike(state, session, service, marker);
+                commands.extend(end_drag_hint(state));
+                commands
+            }
             _ => Vec::new(),
         },
         TimelineMessage::MoveMarker { marker, point } => move_to(state, session, marker, point),
@@ -384,10 +388,12 @@ fn end_drag(state: &mut TimelineState) -> Vec<Command> {
     let mut commands = vec![Command::EndPreview { keep }];
     if keep {
         commands.push(Command::Select(Some(drag.marker)));
-        if !state.first_drag_done {
-            state.first_drag_done = true;
-            commands.push(Command::Do(Effect::Store(Preference::FirstDragDone)));
-        }
+        commands.extend(end_drag_hint(state));
     }
     commands
+}
+
+fn end_drag_hint(state: &mut TimelineState) -> Option<Command> {
+    let was_done = std::mem::replace(&mut state.first_drag_done, true);
+    (!was_done).then_some(Command::Do(Effect::Store(Preference::FirstDragDone)))
 }

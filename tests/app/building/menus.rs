@@ -169,6 +169,15 @@ fn the_bolt_strikes_the_service_that_it_is_dropped_on_and_no_other_box() {
 }
 
 #[test]
+fn a_drop_on_a_service_ends_the_hint_to_drag() {
+    let mut model = preset("O10");
+    assert!(!model.timeline.first_drag_done);
+    let (marker, part) = (Some(0), "service:Shop".to_owned());
+    update(&mut model, TimelineMessage::DropOnBox { marker, part });
+    assert!(model.timeline.first_drag_done);
+}
+
+#[test]
 fn a_lesson_and_an_embed_have_no_menus() {
     let mut embedded = preset("O1");
     embedded.session.is_embedded = true;
