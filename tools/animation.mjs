@@ -11,6 +11,8 @@ import { centres, mouse, open, rest } from './gestures.mjs';
 
 const BYTES_MAX = 1_000_000;
 const FRAMES_PER_MOVE = 6;
+/** About the width of a README on GitHub, which scales a wider picture down. */
+const WIDTH = 880;
 
 class Recording {
   /** @type {string[]} The arguments of ImageMagick for the frames so far. */
@@ -99,7 +101,7 @@ if (!file) throw new Error('usage: node tools/animation.mjs DIST FILE.gif');
 const folder = mkdtempSync(join(tmpdir(), 'crashpoint-animation-'));
 try {
   await withChromium(page, async (openTab) => {
-    const recording = new Recording(await openTab(1120, 680), folder);
+    const recording = new Recording(await openTab(WIDTH, 680), folder);
     await play(recording);
     execFileSync('convert', [...recording.frames, '-loop', '0', '+dither', '+remap', '-layers', 'Optimize', file]);
   });

@@ -3,7 +3,7 @@
 // The folder gets the pictures of docs/first-ten-minutes.md, whose steps are followed on the page.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { withChromium } from './chromium.mjs';
-import { drag, mouse, open, rest } from './gestures.mjs';
+import { centres, click, drag, mouse, open, rest } from './gestures.mjs';
 
 const [folder, file, pictures] = process.argv.slice(2);
 if (!file) {
@@ -92,6 +92,45 @@ async function followFirstTenMinutes(tab) {
   await expectWords(tab, 'Copy link', 'Copy for a comment', 'Picture', 'Embed');
 }
 
+/**
+ * Drops the bolt on the box of a service.
+ * @param {Tab} tab
+ * @param {string} service
+ */
+async function dropBoltOn(tab, service) {
+  const [bolt] = await centres(tab, '.marker-handle, .fault-spare');
+  const [box] = await centres(tab, `.picture-part[data-part='service:${service}'] > rect`);
+  await mouse(tab, 'mouseMoved', bolt, 0);
+  await mouse(tab, 'mousePressed', bolt, 1);
+  await mouse(tab, 'mouseMoved', box, 1);
+  await rest(tab);
+  await mouse(tab, 'mouseReleased', box, 0);
+  await rest(tab, 1000);
+}
+
+/** @param {Tab} tab */
+async function buildYourOwn(tab) {
+  await open(tab, '?lang=en&theme=light');
+  await click(tab, '.header-new');
+  await expectWords(tab, 'Build it by clicking');
+
+  const close = '.box-menu-head .tool';
+  const queue = '.picture-part[data-part^="queue:"] > rect';
+  const steps = ['.own-build .preset', '[data-add=event]', '[data-add=consumer]', close, queue, '[data-add=copy]', '[data-add=mail]', close];
+  for (const selector of steps) {
+    await tab.until((/** @type {string} */ query) => Boolean(document.querySelector(query)), selector);
+    await click(tab, selector);
+    await rest(tab, 1000);
+  }
+
+  for (const button of ['Show a failure', 'Fix it']) await pressButton(tab, button);
+  await expectWords(tab, 'Add an outbox');
+  await pressButton(tab, 'Apply');
+  await dropBoltOn(tab, 'Warehouse');
+  await expectWords(tab, 'Duplicate');
+  await savePart(tab, 'built', '.picture-place');
+}
+
 await withChromium(folder, async (openTab) => {
   const tab = await openTab(1280, 860);
   // The hint for a first drag would cover a part of the run.
@@ -103,5 +142,7 @@ await withChromium(folder, async (openTab) => {
   if (missing.length) throw new Error(`the system picture of O10 does not show: ${missing.join(', ')}`);
   writeFileSync(file, (await tab.send('Page.captureScreenshot')).data, 'base64');
   console.log(`screenshot: ${file}`);
-  if (pictures) await followFirstTenMinutes(await openTab(1200, 720));
+  if (!pictures) return;
+  await followFirstTenMinutes(await openTab(1200, 720));
+  await buildYourOwn(await openTab(1200, 740));
 });
