@@ -111,7 +111,7 @@ pub(super) fn why_unknown(scenario: &Scenario, point: &Point, events_max: u32) -
     let assessment = verdict::assess(scenario, &faults, &world, ended);
     match (assessment.verdict, ended) {
         (Verdict::Unknown, Ended::Bound) if world.stopped_statement().is_none() && !world.is_endless() => format!(
-            "With `crash {point}` the run does not end within {events_max} events. Add this line to the text, and `crashpoint trace` shows why."
+            "With `crash {point}` the run does not end within {events_max} events. Raise `--events`, or add this line to the text: `crashpoint trace` then shows what goes on."
         ),
         (Verdict::Unknown, _) => format!(
             "With `crash {point}`: {}",

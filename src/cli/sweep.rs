@@ -98,7 +98,7 @@ impl SweepCommand {
         let text = &*part.text;
         let limit = self.limit.of_run(text, scenario, &kept_in_sweeps(&faults(scenario)));
         let events_max = match events_in_sweep(scenario, &faults(scenario), limit) {
-            Ok(events_max) => events_max,
+            Ok(events_max) => self.limit.events.unwrap_or(events_max),
             Err(obstacle) => return self.report_obstacle(part, scenario, &obstacle, limit, out),
         };
         let without = run(&scenario.program, &kept_in_sweeps(&faults(scenario)), events_max);

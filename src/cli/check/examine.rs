@@ -273,7 +273,7 @@ impl<'a> Examination<'a> {
             let sweep = SharedSweep {
                 text: &self.document.text,
                 points: &without.crash_points,
-                events_max: events_with_fault(without.last.event_count()),
+                events_max: events_with_fault(without.last.event_count()).max(chosen_limit.unwrap_or(0)),
                 work_max: CHECK_WORK,
                 short: self.short_sweep.clone(),
             };

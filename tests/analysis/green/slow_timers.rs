@@ -74,6 +74,19 @@ fn no_second_sweeper_is_offered() {
 
 #[test]
 #[ignore = "slow: make test-all"]
+fn a_sweep_waits_for_a_cut_off_of_days_with_the_limit_that_is_chosen() {
+    let text = fixture("../verdicts/sweeper-after-two-days");
+    for name in ["sweep", "check"] {
+        let (_, printed) = command(&[name], &text);
+        assert!(printed.contains("Raise `--events`"), "{printed}");
+
+        let (status, printed) = command(&[name, "--events", "1000000"], &text);
+        assert_eq!(status, 0, "{printed}");
+    }
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
 fn a_run_with_a_cut_off_of_hours_or_days_ends_the_same_with_a_much_later_until() {
     for cut_off in ["90min", "5h", "interval '2 days'"] {
         let sound = crashed(cut_off);
