@@ -67,7 +67,7 @@ why-others-play-no-part = { $count ->
 why-also-enough = Auch das allein genügt: { $faults }
 why-too-long-to-compare = Die Vergleichsläufe sind zu lang, um zu prüfen, welche Störungen dafür nötig sind.
 why-harmful-write = { $write }. Ohne diese Anweisung wird kein Versprechen gebrochen.
-why-after-deadline = Ein Timer würde die Arbeit später erledigen, aber `until` beendet den Lauf vorher. `until { $until }` wartet auf diesen Timer.
+why-after-deadline = Ein Timer würde die Arbeit nach dem Ende des Laufs erledigen, wie „until { $until }“ zeigt.
 # Kein Grund passt.
 why-unknown = Keine bekannte Ursache passt zu diesem Lauf.
 why-journey-cut = Der Lauf ist zu lang, um die Spur bis zum Ende zu verfolgen.

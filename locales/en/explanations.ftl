@@ -105,7 +105,7 @@ why-others-play-no-part = { $count ->
 why-also-enough = This alone is enough, too: { $faults }
 why-too-long-to-compare = The runs to compare are too long to find out which faults this needs.
 why-harmful-write = { $write }. Without that statement, no promise breaks.
-why-after-deadline = A timer would do the work later, but `until` ends the run first. `until { $until }` waits for that timer.
+why-after-deadline = A timer would do the work after the end of the run, as “until { $until }” shows.
 # No reason fits.
 why-unknown = No known cause fits this run.
 why-journey-cut = The run is too long to follow it to the end.

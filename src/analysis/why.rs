@@ -139,7 +139,7 @@ impl<'a> Explainer<'a> {
         let subject = &case::items(&self.query(), finding, self.scenario);
         let trace = self.query().about(subject);
         let case = Case::new(&trace, &self.counterfactuals, finding);
-        let reason = self.reason(&case).and(self.ends_with_later_until(&case));
+        let reason = self.reason(&case).led_by(self.ends_with_later_until(&case));
         let decisive = reason.events.first().copied();
         let others = case.journey.shown_with(&reason.events, &finding.facts);
         let others = others.into_iter().filter(|event| Some(*event) != decisive);
@@ -177,7 +177,7 @@ impl<'a> Explainer<'a> {
         })
     }
 
-    /// Limits the reason to the written `until`, which is a deadline: a timer does the work later.
+    /// Says that a timer does the work after the written `until`. That comes first, since the other sentences hold only up to there.
     fn ends_with_later_until(&self, case: &Case<'_, '_>) -> Option<Reason> {
         let until = later::until_that_ends(case.finding, self.scenario, &self.trace.last)?;
         let until = Duration(until).to_string();

@@ -21,8 +21,9 @@ fn verdict(text: &str) -> Verdict {
 fn advised_until(text: &str) -> String {
     let (_, printed) = command(&["run"], text);
     let advice = printed
-        .split_once(". `until ")
-        .and_then(|(_, rest)| rest.split_once('`'));
+        .split_once("was still open. `until ")
+        .or(printed.split_once("as “until "))
+        .and_then(|(_, rest)| rest.split_once(['`', '”']));
     advice.unwrap_or_else(|| panic!("an until: {printed}")).0.to_owned()
 }
 
