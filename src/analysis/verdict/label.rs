@@ -132,7 +132,7 @@ fn topic_name(program: &Program, relation: Relation) -> Option<&str> {
     let Relation::Queue(queue) = relation else {
         return None;
     };
-    let mut topics = program.topics.iter().filter(|topic| topic.queues.contains(&queue));
+    let mut topics = program.topics_of(queue);
     match (topics.next(), topics.next()) {
         (Some(topic), None) => Some(&topic.name),
         _ => None,

@@ -227,6 +227,11 @@ impl Program {
         }
     }
 
+    /// The topics that copy their messages into a queue.
+    pub(crate) fn topics_of(&self, queue: u16) -> impl Iterator<Item = &super::Topic> {
+        self.topics.iter().filter(move |topic| topic.queues.contains(&queue))
+    }
+
     /// The queues whose exhausted or expired messages move to this one.
     pub fn sources_of_dead_letters(&self, queue: u16) -> impl Iterator<Item = u16> + '_ {
         let queues = (0..).zip(&self.queues);

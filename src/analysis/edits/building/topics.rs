@@ -16,7 +16,7 @@ use crate::model::program::{Program, Topic};
 const TOPIC_ENDING: &str = "_topic";
 
 pub(super) fn topic_of(program: &Program, queue: u16) -> Option<&Topic> {
-    program.topics.iter().find(|topic| topic.queues.contains(&queue))
+    program.topics_of(queue).next()
 }
 
 pub(super) fn declaration<'d>(editable: &'d Editable<'d>, topic: &Topic) -> Option<&'d Block<'d>> {

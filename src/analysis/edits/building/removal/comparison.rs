@@ -99,7 +99,7 @@ impl<'p> Remainder<'p> {
         }
         if let Relation::Queue(queue) = relation {
             let schema = &program.queues[usize::from(queue)];
-            let topics = program.topics.iter().filter(|topic| topic.queues.contains(&queue));
+            let topics = program.topics_of(queue);
             declaration.topics = topics.map(|topic| &topic.name).collect();
             declaration.rules = Some(schema.rules);
             if let Exhausted::Dead(dead) = schema.exhausted {

@@ -167,7 +167,7 @@ impl<'p> Extent<'p> {
 
     /// True for a queue that gets only copies from topics which have another queue. No sender changes if it goes.
     fn is_own_copy(&self, queue: u16) -> bool {
-        let topics = Vec::from_iter(self.program.topics.iter().filter(|topic| topic.queues.contains(&queue)));
+        let topics = Vec::from_iter(self.program.topics_of(queue));
         let is_other = |other: &u16| *other != queue && !self.has(Relation::Queue(*other));
         let mut requests = (0..)
             .zip(&self.program.services)
