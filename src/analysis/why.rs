@@ -39,7 +39,8 @@ mod unread_row;
 mod wrong_value;
 
 use crate::analysis::journey::Journeys;
-use crate::analysis::verdict::{Finding, later, signature};
+use crate::analysis::verdict::later::{AfterCutOff, can_wait};
+use crate::analysis::verdict::{Finding, signature};
 use crate::base::fact::EventId;
 use crate::base::texts::{self, Language};
 use crate::base::value::Duration;
@@ -107,6 +108,7 @@ pub struct Explainer<'a> {
     trace: &'a Trace,
     journeys: OnceCell<Cow<'a, Journeys>>,
     counterfactuals: Counterfactuals<'a>,
+    after_cut_off: OnceCell<Option<AfterCutOff>>,
 }
 
 impl<'a> Explainer<'a> {
@@ -116,6 +118,7 @@ impl<'a> Explainer<'a> {
             trace,
             journeys: OnceCell::new(),
             counterfactuals: Counterfactuals::new(scenario, trace),
+            after_cut_off: OnceCell::new(),
         }
     }
 
@@ -179,8 +182,15 @@ impl<'a> Explainer<'a> {
 
     /// Says that a timer does the work after the written `until`. That comes first, since the other sentences hold only up to there.
     fn ends_with_later_until(&self, case: &Case<'_, '_>) -> Option<Reason> {
-        let until = later::until_that_ends(case.finding, self.scenario, &self.trace.last)?;
-        let until = Duration(until).to_string();
+        if !can_wait(case.finding) {
+            return None;
+        }
+        let continued = || AfterCutOff::of(self.scenario, &self.trace.last);
+        let later = self.after_cut_off.get_or_init(continued).as_ref()?;
+        if later.has(case.finding) {
+            return None;
+        }
+        let until = Duration(later.until).to_string();
         Reason::new(case.trace, [], |words| {
             texts::why_after_deadline(words.language, &until)
         })

@@ -65,6 +65,14 @@ pub(super) fn separate_work_in_progress(
     (findings, open.into_iter().map(Box::new).map(Note::InProgress).collect())
 }
 
+/// Only unfinished work can wait. A value that stays wrong for days is a breach, even if a later refresh corrects it.
+pub(in crate::analysis) fn can_wait(finding: &Finding) -> bool {
+    matches!(
+        finding.kind,
+        FindingKind::Lost | FindingKind::Stuck | FindingKind::Blocked
+    )
+}
+
 /// Takes out the findings that a timer may still repair. The run goes on with fewer idle polls, so that a cut-off of days costs little.
 fn take_those_before_timer(
     scenario: &Scenario,
@@ -72,13 +80,6 @@ fn take_those_before_timer(
     slow_timer_at: Option<Millis>,
     findings: &mut Vec<Finding>,
 ) -> Vec<Finding> {
-    // Only unfinished work can wait. A value that stays wrong for days is a breach, even if a later refresh corrects it.
-    let can_wait = |finding: &Finding| {
-        matches!(
-            finding.kind,
-            FindingKind::Lost | FindingKind::Stuck | FindingKind::Blocked
-        )
-    };
     if !findings.iter().any(can_wait) {
         return Vec::new();
     }
@@ -102,14 +103,29 @@ pub(super) fn until_after_timers(scenario: &Scenario) -> Option<Millis> {
     Some(round_time_after(timers.until().saturating_add(timers.longest_wait())))
 }
 
-/// The `until` with which a finding goes away, if a written one ends the run before a poller finds the row old enough.
-pub(in crate::analysis) fn until_that_ends(finding: &Finding, scenario: &Scenario, world: &World) -> Option<Millis> {
-    let wait = scenario.program.settings.wait_for_cut_off?;
-    if wait <= world.now() {
-        return None;
+/// The later course of a run that a written `until` ends before a poller finds a row old enough.
+pub(in crate::analysis) struct AfterCutOff {
+    /// An end that waits for the cut-off.
+    pub until: Millis,
+    remaining: Vec<(usize, bool, String)>,
+}
+
+impl AfterCutOff {
+    pub fn of(scenario: &Scenario, world: &World) -> Option<AfterCutOff> {
+        let wait = scenario.program.settings.wait_for_cut_off?;
+        if wait <= world.now() {
+            return None;
+        }
+        let outlook = Outlook::of(&scenario.program, world)?;
+        Some(AfterCutOff {
+            until: round_time_after(world.now().saturating_add(wait)),
+            remaining: identities(scenario, &outlook.world),
+        })
     }
-    let ended = take_those_before_timer(scenario, world, None, &mut vec![finding.clone()]);
-    (!ended.is_empty()).then(|| round_time_after(world.now().saturating_add(wait)))
+
+    pub fn has(&self, finding: &Finding) -> bool {
+        self.remaining.binary_search(&identity(finding)).is_ok()
+    }
 }
 
 /// The sorted keys of the findings in a world.
