@@ -187,7 +187,7 @@ impl<'a> Explainer<'a> {
         }
         let continued = || AfterCutOff::of(self.scenario, &self.trace.last);
         let later = self.after_cut_off.get_or_init(continued).as_ref()?;
-        if later.has(case.finding) {
+        if later.remaining.has(case.finding) {
             return None;
         }
         let until = Duration(later.until).to_string();

@@ -48,9 +48,8 @@ pub(super) fn separate_work_in_progress(
     let (later, ended) = beyond_until(&scenario.program, world);
     // During an outage nothing can be finished.
     let ends_in_outage = ended == Ended::Bound && later.has_outage();
-    let remaining = identities(scenario, &later);
-    let remains =
-        |finding: &Finding| is_final(finding) || !ends_in_outage && remaining.binary_search(&identity(finding)).is_ok();
+    let remaining = Remaining::of(scenario, &later);
+    let remains = |finding: &Finding| is_final(finding) || !ends_in_outage && remaining.has(finding);
     let (mut findings, mut open): (Vec<Finding>, Vec<Finding>) = findings.into_iter().partition(remains);
 
     // A written `until` is the deadline of its author. Any other end must not decide the result.
@@ -89,10 +88,11 @@ fn take_those_before_timer(
 
     // A busy run, as with a heartbeat, may not get as far as the timer.
     let is_undecided = !outlook.is_calm && slow_timer_at.is_some_and(|time| outlook.world.now() < time);
-    let remaining = identities(scenario, &outlook.world);
-    let is_gone = |finding: &Finding| remaining.binary_search(&identity(finding)).is_err();
+    let remaining = Remaining::of(scenario, &outlook.world);
     findings
-        .extract_if(.., |finding| can_wait(finding) && (is_undecided || is_gone(finding)))
+        .extract_if(.., |finding| {
+            can_wait(finding) && (is_undecided || !remaining.has(finding))
+        })
         .collect()
 }
 
@@ -107,7 +107,7 @@ pub(super) fn until_after_timers(scenario: &Scenario) -> Option<Millis> {
 pub(in crate::analysis) struct AfterCutOff {
     /// An end that waits for the cut-off.
     pub until: Millis,
-    remaining: Vec<(usize, bool, String)>,
+    pub remaining: Remaining,
 }
 
 impl AfterCutOff {
@@ -119,20 +119,24 @@ impl AfterCutOff {
         let outlook = Outlook::of(&scenario.program, world)?;
         Some(AfterCutOff {
             until: round_time_after(world.now().saturating_add(wait)),
-            remaining: identities(scenario, &outlook.world),
+            remaining: Remaining::of(scenario, &outlook.world),
         })
-    }
-
-    pub fn has(&self, finding: &Finding) -> bool {
-        self.remaining.binary_search(&identity(finding)).is_ok()
     }
 }
 
-/// The sorted keys of the findings in a world.
-fn identities(scenario: &Scenario, world: &World) -> Vec<(usize, bool, String)> {
-    let mut keys = Vec::from_iter(judge(scenario, world).iter().map(identity));
-    keys.sort_shared();
-    keys
+/// The findings in a later world, as sorted keys.
+pub(in crate::analysis) struct Remaining(Vec<(usize, bool, String)>);
+
+impl Remaining {
+    fn of(scenario: &Scenario, world: &World) -> Remaining {
+        let mut keys = Vec::from_iter(judge(scenario, world).iter().map(identity));
+        keys.sort_shared();
+        Remaining(keys)
+    }
+
+    pub fn has(&self, finding: &Finding) -> bool {
+        self.0.binary_search(&identity(finding)).is_ok()
+    }
 }
 
 /// A key that identifies the same finding at two different times.
