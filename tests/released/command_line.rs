@@ -100,7 +100,7 @@ fn copy_of_inputs(release: &str) -> PathBuf {
 #[test]
 fn each_command_line_keeps_its_exit_status_and_json_keys() {
     let mut failures = Vec::new();
-    let counts: [usize; RELEASES.len()] = [40, 42, 13, 15, 13, 9, 7];
+    let counts: [usize; RELEASES.len()] = [40, 42, 13, 15, 13, 9, 7, 9];
     for (release, count) in RELEASES.into_iter().zip(counts) {
         let commands = rows::<3>(&format!("{release}/commands.txt"));
         assert_eq!(commands.len(), count);
@@ -198,6 +198,7 @@ fn each_doubt_of_a_baseline_keeps_its_kind_and_subject() {
         ("60d20b0", "check designs --strict --format json", 4),
         ("cf6f4ef", "check designs --format json", 4),
         ("597a18e", "check designs --format json", 1),
+        ("48f13aa", "check designs --format json", 4),
     ] {
         let known = doubts(read(&format!("{release}/baseline.json")).as_bytes());
         assert_eq!(known.len(), count, "{release}");

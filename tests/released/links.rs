@@ -6,7 +6,7 @@ use crashpoint::{app, language, link, scenarios};
 #[test]
 fn each_link_opens_its_scenario_with_the_same_verdict() {
     let links = RELEASES.map(|release| rows::<6>(&format!("{release}/links.txt")));
-    assert_eq!(links.each_ref().map(Vec::len), [12, 8, 3, 9, 11, 5, 4]);
+    assert_eq!(links.each_ref().map(Vec::len), [12, 8, 3, 9, 11, 5, 4, 4]);
     for [kind, _, verdict, id, lines, address] in links.concat() {
         let (model, _) = app::open(&start_at(&address));
         let (session, is_prediction) = (&model.session, kind.starts_with("prediction"));
@@ -64,7 +64,7 @@ fn link_as_preset(preset: &scenarios::Preset, shared: &link::SharedScenario) -> 
 #[test]
 fn the_link_of_each_preset_opens_its_released_program() {
     let links = RELEASES.map(|release| rows::<2>(&format!("{release}/preset-links.txt")));
-    assert_eq!(links.each_ref().map(Vec::len), [203, 261, 261, 271, 271, 271, 271]);
+    assert_eq!(links.each_ref().map(Vec::len), [203, 261, 261, 271, 271, 271, 271, 271]);
     for [id, address] in links.concat() {
         let preset = scenarios::find(&id).unwrap_or_else(|| panic!("{id} is gone"));
         let decoded = link::decode(&address).unwrap_or_else(|error| panic!("{id}: {error:?}"));

@@ -241,22 +241,29 @@ fn a_built_system_a_story_with_an_addition_and_a_doubted_relay_open_as_stored() 
 }
 
 #[test]
-fn a_reload_at_the_run_of_a_doubt_opens_the_text_behind_it_and_stores_no_copy() {
-    const FOLDER: &str = "597a18e/page";
-    let [fragment, text] =
-        ["fragment", "text"].map(|key| stored(FOLDER, "sessionStorage", &format!("behind-address.{key}")));
-    let at_run = start_at(&format!("#{fragment}"));
-    assert!(app::open(&at_run).0.session.text.contains("order by"));
+fn a_repaired_call_a_pasted_dump_and_a_doubted_request_open_as_stored() {
+    let verdicts = open_each_as_stored("48f13aa/page", &[1, 2, 3]);
+    assert_eq!(verdicts, ["healthy"; 3]);
+}
 
-    let start = StartOptions {
-        text_behind_address: Some(TextBehindAddress {
-            fragment: fragment.into(),
-            text: text.as_str().into(),
-        }),
-        ..at_run
-    };
-    let storage = scenarios_with_keys(FOLDER, &[1, 2, 3]);
-    let page = Page::open(&start, storage.clone());
-    assert_eq!(*page.model.session.text, text);
-    assert_eq!(page.storage, storage);
+#[test]
+fn a_reload_at_the_run_of_a_doubt_opens_the_text_behind_it_and_stores_no_copy() {
+    for (folder, only_in_run) in [("597a18e/page", "order by"), ("48f13aa/page", "lose request")] {
+        let [fragment, text] =
+            ["fragment", "text"].map(|key| stored(folder, "sessionStorage", &format!("behind-address.{key}")));
+        let at_run = start_at(&format!("#{fragment}"));
+        assert!(app::open(&at_run).0.session.text.contains(only_in_run), "{folder}");
+
+        let start = StartOptions {
+            text_behind_address: Some(TextBehindAddress {
+                fragment: fragment.into(),
+                text: text.as_str().into(),
+            }),
+            ..at_run
+        };
+        let storage = scenarios_with_keys(folder, &[1, 2, 3]);
+        let page = Page::open(&start, storage.clone());
+        assert_eq!(*page.model.session.text, text, "{folder}");
+        assert_eq!(page.storage, storage, "{folder}");
+    }
 }
