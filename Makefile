@@ -1,5 +1,5 @@
 # The targets that people type; `make` alone lists them, from the comments after `##`.
-# All other targets are internal: tools/internal.mk has the steps behind these, and the names of earlier releases.
+# All other targets are internal: tools/internal.mk has the steps behind these.
 
 # Port of `make serve`.
 PORT ?= 8080
@@ -11,8 +11,8 @@ DIST ?= dist
 ONLY ?=
 # Stages that `make test-all` leaves out: `WITHOUT='action conformance-java'`.
 WITHOUT ?=
-# Arguments of the conformance tests (tests/external/conformance/README.md). REALITY is the former name.
-CONFORMANCE ?= $(REALITY)
+# Arguments of the conformance tests (tests/external/conformance/README.md).
+CONFORMANCE ?=
 
 .DEFAULT_GOAL := help
 include tools/internal.mk

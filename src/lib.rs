@@ -76,8 +76,6 @@
 //! | 2 | `catalog.rs` | presets, lessons, exercises and broker products, as data files |
 //! | 1 | `base.rs` | values, texts, limits and small tools |
 //!
-//! `former_names.rs` keeps the paths and names of earlier releases. No other code may use them.
-//!
 //! The page's view types (`app`, `export::columns`) and the generated functions of `base::texts` are public only for the tests,
 //! and change with the page. A native build has `app` only with the feature `test-app`, which the tests set.
 //! All other public items of a release stay.
@@ -176,11 +174,6 @@ pub mod import;
 pub mod language;
 #[cfg_attr(not(rooms), doc(hidden))]
 pub mod model;
-
-#[doc(hidden)]
-mod former_names;
-#[doc(hidden)]
-pub use former_names::paths::*;
 
 #[doc(inline)]
 pub use analysis::library::{

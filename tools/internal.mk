@@ -1,4 +1,4 @@
-# Internal targets of the Makefile: builds, the stages of `make test-all`, tools, and the names of earlier releases.
+# Internal targets of the Makefile: builds, the stages of `make test-all`, and tools.
 # To repeat a stage that has failed, give its name to make; `make test-all` also sets CRASHPOINT_ALL=1.
 
 WITH := tools/with
@@ -188,34 +188,3 @@ tools-cargo tools-rust tools-page tools-browser tools-wasm tools-diagrams tools-
 # A failed installation is ignored here: the tests report a missing server.
 tools-conformance: tools-cargo
 	-@tools/setup conformance
-
-# ---- A release (CONTRIBUTING.md)
-
-# Adds the public items of this commit to the released ones.
-# Rustdoc's JSON is not stable; its format is that of the version in rust-toolchain.toml.
-list-items: tools-cargo tools-lint
-	@RUSTC_BOOTSTRAP=1 cargo rustdoc -q --locked -p crashpoint --lib --target-dir target/items -- -Zunstable-options --output-format json --document-hidden-items
-	@$(WITH) node tools/items.mjs target/items/doc/crashpoint.json tests/released/items.rs $$(git rev-parse --short=7 HEAD)
-
-# ---- Names of earlier releases
-
-browser: test-browser
-check: check-native check-wasm
-installs: test-install
-java-applications: build-java-applications
-java-driver: build-java
-module: build-module
-programs: build-tests
-quick: check-native test
-reality: conformance
-release-page: build-optimised-page
-rooms: docs
-served-page: build-test-page
-set-up: test-tools
-site: build-shipped-page
-toolchain: tools-rust
-tools release-tools: install-tools
-native-app: test
-room: test $(if $(filter app%,$(ROOM)),test-browser)
-test-release:
-	@tools/stages tools-page install-tools '$(RELEASE_STAGES) | parts library action'

@@ -19,7 +19,6 @@
 //! - *dead-lettered*: a cause without effect, or a message of a `no` set, is in a dead-letter queue;
 //! - *growth*: an `at most` limit is exceeded at the end.
 
-pub use crate::former_names::verdict::*;
 pub(crate) use promise_lines::{allowed_by, missing_effects};
 
 use crate::base::fact::EventId;

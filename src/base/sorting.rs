@@ -3,7 +3,6 @@
 //! Each list type that the standard library sorts adds a copy of its sort to the Wasm module, 160 kB in all. Here only the comparison
 //! is compiled for each type: indices are sorted, and then the items are put in their places.
 
-pub use crate::former_names::sorting::*;
 use std::cmp::Ordering;
 
 pub(crate) trait SharedSort<T> {

@@ -6,7 +6,6 @@
 //!
 //! Must not depend on scenario texts, verdicts or the browser.
 
-pub use crate::former_names::simulation::*;
 
 mod agenda;
 mod async_publish;

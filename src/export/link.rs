@@ -22,7 +22,6 @@
 //!
 //! Reading is bounded: in characters, and in the size of the decompressed text.
 
-pub use crate::former_names::link::*;
 
 mod checksum;
 pub(super) mod earlier;

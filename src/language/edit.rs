@@ -2,7 +2,6 @@
 //!
 //! Works on texts with errors too: markers stay movable while another line is being typed.
 
-pub use crate::former_names::edit::*;
 
 use super::cursor::Cursor;
 use super::fault;

@@ -2,7 +2,6 @@
 //!
 //! Fault lines are recognised by their first word, so that a text with errors can be split too.
 
-pub use crate::former_names::fault_lines::*;
 
 use crate::language::{FAULT_LINE_WORDS, edit};
 

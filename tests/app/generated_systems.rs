@@ -28,11 +28,11 @@ pub fn opened(text: &str) -> Model {
 
 /// Before the first slice.
 pub fn just_opened(text: &str) -> Model {
-    let shared = crashpoint::link::SharedScenario {
+    let shared = crashpoint::export::link::SharedScenario {
         text: text.to_owned(),
         view: Default::default(),
     };
-    let model = open_at(&crashpoint::link::encode(&shared).expect("a link"));
+    let model = open_at(&crashpoint::export::link::encode(&shared).expect("a link"));
     assert_eq!(model.session.errors.to_vec(), [], "{text}");
     model
 }

@@ -19,19 +19,11 @@ macro_rules! println {
     };
 }
 
-#[path = "7147834"]
-mod of_7147834 {
-    pub struct UserProgram;
-    #[rustfmt::skip]
-    #[allow(clippy::all, deprecated, non_local_definitions, reason = "the released file must stay as it is")]
-    mod user;
-}
-
 #[path = "fc2d028"]
 mod of_fc2d028 {
     pub struct UserProgram;
     #[rustfmt::skip]
-    #[allow(clippy::all, deprecated, non_local_definitions, reason = "the released file must stay as it is")]
+    #[allow(clippy::all, non_local_definitions, reason = "the released file must stay as it is")]
     mod user;
 }
 
@@ -39,13 +31,12 @@ mod of_fc2d028 {
 mod of_837fcbb {
     pub struct UserProgram;
     #[rustfmt::skip]
-    #[allow(clippy::all, deprecated, non_local_definitions, reason = "the released file must stay as it is")]
+    #[allow(clippy::all, non_local_definitions, reason = "the released file must stay as it is")]
     mod user;
 }
 
 #[test]
 fn the_programs_of_users_compile_and_their_assertions_hold() {
-    assert_eq!(of_7147834::UserProgram::run(), ExitCode::SUCCESS);
     assert_eq!(of_fc2d028::UserProgram::run(), ExitCode::SUCCESS);
     assert_eq!(of_837fcbb::UserProgram::run(), ExitCode::SUCCESS);
 }

@@ -1,7 +1,9 @@
 //! Links open the same scenario with the same verdict.
 
 use crate::{RELEASES, rows, start_at};
-use crashpoint::{app, language, link, scenarios};
+use crashpoint::catalog::scenarios;
+use crashpoint::export::link;
+use crashpoint::{app, language};
 
 #[test]
 fn each_link_opens_its_scenario_with_the_same_verdict() {

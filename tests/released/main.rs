@@ -4,7 +4,7 @@
 //!
 //! | file | promise | test |
 //! |---|---|---|
-//! | `user.rs` | compiles unchanged against the library, and its assertions hold | `library` |
+//! | `user.rs` | compiles unchanged against the documented library, and its assertions hold | `library` |
 //! | `commands.txt`, `inputs/` | each command line keeps its exit status and JSON keys | `command_line` |
 //! | `baseline.json`, `designs/` | the baseline covers the findings and doubts of these designs | `command_line` |
 //! | `links.txt` | each link opens the same scenario or step with the same verdict | `links` |
@@ -12,22 +12,15 @@
 //! | `presets.txt` | each preset keeps its verdict and the names of its steps | `links` |
 //! | `storage.json`, `saved-all.crash` | own scenarios, an invalid edit, best results and lesson progress are found again | `storage` |
 //!
-//! `items` names every public item, method, field and variant of all releases, and must compile. `make list-items` extends it.
-//! `former_names` tests the deprecated names of the library before 7147834.
-//!
 //! Only a browser reads the names of the storage keys: `tests/external/browser/released.rs`.
 #![forbid(unsafe_code)]
 
 use crashpoint::app::core::session::{StartOptions, ThemeChoice};
-use crashpoint::texts::Language;
+use crashpoint::base::texts::Language;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 mod command_line;
-mod former_names;
-#[rustfmt::skip]
-#[allow(clippy::all, deprecated, unused, reason = "the test is that it compiles")]
-mod items;
 mod library;
 mod links;
 #[path = "../support/program.rs"]

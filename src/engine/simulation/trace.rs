@@ -1,6 +1,5 @@
 //! The trace: the events of a run, immutable.
 
-pub use crate::former_names::trace::*;
 
 use crate::base::fact::EventId;
 use crate::base::value::{Millis, Name};

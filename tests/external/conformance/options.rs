@@ -68,10 +68,7 @@ impl Options {
             histories: HISTORIES,
             only: None,
             trace: false,
-            // CRASHPOINT_REALITY is the former name.
-            all: ["CRASHPOINT_CONFORMANCE", "CRASHPOINT_REALITY"]
-                .iter()
-                .any(|name| std::env::var(name).is_ok_and(|value| value == "all")),
+            all: std::env::var("CRASHPOINT_CONFORMANCE").is_ok_and(|value| value == "all"),
             report: false,
             servers: Installation::Debian,
             journal: None,

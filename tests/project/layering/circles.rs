@@ -9,8 +9,7 @@ type Imports = BTreeMap<String, BTreeMap<String, String>>;
 
 fn imports(sources: &Sources) -> Imports {
     let mut found = Imports::new();
-    // The former names are aliases, which their modules export again.
-    for (module, source) in sources.iter().filter(|(module, _)| !is_within(module, "former_names")) {
+    for (module, source) in sources {
         let owners = source.paths.iter().filter_map(|path| defined(sources, module, path));
         let others = owners.filter(|(owner, _)| !is_within(module, owner));
         found.insert(module.clone(), others.collect());

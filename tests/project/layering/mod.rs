@@ -1,5 +1,5 @@
 //! Imports point down only: between the ten rooms, and inside `app` from the root to the features, `run_view`, `core`, `ui`. Yew and
-//! the browser's interfaces are used only where they may, and former paths nowhere.
+//! the browser's interfaces are used only where they may.
 
 mod circles;
 mod source;
@@ -17,7 +17,7 @@ const LEVELS: [&[&str]; 6] = [
 ];
 
 /// Files of `src` beside the rooms. They may import from any room.
-const BESIDE: [&str; 3] = ["", "main", "former_names"];
+const BESIDE: [&str; 2] = ["", "main"];
 
 /// The modules of `app` below its features, from the bottom.
 const APP_LEVELS: [&str; 3] = ["ui", "core", "run_view"];
@@ -46,7 +46,6 @@ fn may_import(from: &str, to: &str) -> bool {
     match (segment(from, 0), segment(to, 0)) {
         ("app", "app") => app_part(from) == app_part(to) || app_part(to).0 < app_part(from).0,
         (own, other) if own == other => true,
-        // A module of the crate's root that is no room is a former path.
         _ => level(to).is_some() && level(to) < level(from),
     }
 }
@@ -73,9 +72,7 @@ fn violations(sources: &Sources) -> Vec<String> {
             Some((owner, _)) => !may_import(module, &owner),
             None => !may_use(module, &path[0]),
         };
-        // A module exports its own deprecated names.
-        let exported = source.exported.iter().filter(|path| path[1] != "former_names");
-        let wrong = source.paths.iter().chain(exported).filter(is_wrong);
+        let wrong = source.paths.iter().chain(&source.exported).filter(is_wrong);
         found.extend(wrong.map(|path| format!("{module} uses {}", path.join("::"))));
     }
     found
@@ -121,7 +118,6 @@ fn sources_of(files: &[(&str, &str)]) -> Sources {
     let rooms = LEVELS.iter().flat_map(|rooms| rooms.iter().copied());
     let others = [
         "",
-        "former_names",
         "app::ui",
         "app::core",
         "app::run_view",
@@ -150,14 +146,10 @@ fn a_room_knows_only_the_levels_below_it() {
         ("import::write", "export::link", 1),
         ("export::link", "import::Diagram", 1),
         ("cli::run", "app::Model", 1),
-        // Former paths.
-        ("cli::run", "simulation::World", 1),
-        ("cli::run", "former_names::words", 1),
     ] {
         assert_eq!(count_in(module, &format!("use crate::{import};")), count, "{import}");
     }
     assert_eq!(count_in("engine::kernel", "pub use crate::analysis::Verdict;"), 1);
-    assert_eq!(count_in("engine::broker", "pub use crate::former_names::broker::*;"), 0);
     assert_eq!(count_in("helpers", ""), 1);
 }
 
