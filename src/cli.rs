@@ -98,12 +98,7 @@ impl From<io::Error> for CliError {
 }
 
 /// Runs one command line (without the program's name).
-pub fn main(arguments: impl Iterator<Item = String>) -> ExitCode {
-    main_os(arguments.map(OsString::from))
-}
-
-/// Like [`main`], for arguments that need not be UTF-8, such as file names.
-pub fn main_os(arguments: impl Iterator<Item = OsString>) -> ExitCode {
+pub fn main(arguments: impl Iterator<Item = OsString>) -> ExitCode {
     let command = match arguments::parse(arguments) {
         Ok(command) => command,
         Err(message) => {

@@ -22,7 +22,6 @@
 //! - **Advice for an error:** a foreign word with the same meaning goes into `src/language/editor/fixes/words.txt`, and something that is not
 //!   simulated into `unsupported.txt` beside it.
 
-
 mod ast;
 mod compile;
 mod cursor;

@@ -7,5 +7,5 @@ fn main() {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    crashpoint::cli::main_os(std::env::args_os().skip(1))
+    crashpoint::cli::main(std::env::args_os().skip(1))
 }

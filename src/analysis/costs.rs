@@ -1,6 +1,5 @@
 //! Counts the costs of a run: writes, messages, deliveries, rows, delay from cause to effect.
 
-
 use crate::analysis::verdict;
 use crate::base::fact::{Change, INITIAL};
 use crate::base::sorting::SharedSort;

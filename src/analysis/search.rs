@@ -3,7 +3,6 @@
 //! An answer covers every combination of the chosen kinds up to its size, at every place where such a fault can strike in a run with
 //! the others. A search can be paused and continued at any time.
 
-
 use crate::analysis::verdict::{Breach, Finding, OtherRuns, Tolerance, Verdict, conclude};
 use crate::base::meter::WorkMeter;
 use crate::engine::simulation::trace::Ended;

@@ -20,7 +20,6 @@
 //! Changes find lines by their text, not by number, so they also apply to an edited design. No solution is stored: every design that
 //! survives is right.
 
-
 mod parse;
 
 use crate::base::sorting::SharedSort;

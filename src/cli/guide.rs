@@ -7,7 +7,7 @@ use std::io::Write;
 
 /// Print the guide to the scenario language
 #[derive(Debug, Args)]
-#[command(aliases = ["language"], after_help = "Examples:\n  crashpoint guide | less\n  crashpoint guide --grammar")]
+#[command(after_help = "Examples:\n  crashpoint guide | less\n  crashpoint guide --grammar")]
 pub(super) struct GuideCommand {
     /// Print the reference with all rules instead
     #[arg(long)]

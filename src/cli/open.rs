@@ -45,7 +45,7 @@ pub(super) struct OpenCommand {
     #[arg(long, value_name = "N")]
     port: Option<u16>,
     /// Print the address and start no browser
-    #[arg(long, alias = "no-open")]
+    #[arg(long)]
     no_browser: bool,
     /// Serve the built page in this folder in place of the program's own
     #[arg(long, value_name = "FOLDER", value_hint = clap::ValueHint::DirPath)]

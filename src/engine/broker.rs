@@ -22,7 +22,6 @@
 //! - SQS: only a further receive moves a message to the `dead` queue. On a FIFO queue, a pass that fails gives up the rest of its receive.
 //! - Service Bus: a pass loses all its deliveries with its connection, so no `ack` is repeated.
 
-
 mod accept;
 mod at_most_once;
 mod batch;

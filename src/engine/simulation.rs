@@ -6,7 +6,6 @@
 //!
 //! Must not depend on scenario texts, verdicts or the browser.
 
-
 mod agenda;
 mod async_publish;
 mod attempts;

@@ -3,7 +3,6 @@
 //! Databases, tables, columns, queues and outside parties are listed in the order of the scenario text. Times and intervals are
 //! whole milliseconds. The keys are a published format: fields must not be renamed.
 
-
 mod settings;
 mod state;
 mod value;

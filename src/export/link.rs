@@ -22,7 +22,6 @@
 //!
 //! Reading is bounded: in characters, and in the size of the decompressed text.
 
-
 mod checksum;
 pub(super) mod earlier;
 mod error;

@@ -2,7 +2,6 @@
 //!
 //! Works on texts with errors too: markers stay movable while another line is being typed.
 
-
 use super::cursor::Cursor;
 use super::fault;
 use super::lines::{self, SourceLine};

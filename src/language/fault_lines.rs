@@ -2,7 +2,6 @@
 //!
 //! Fault lines are recognised by their first word, so that a text with errors can be split too.
 
-
 use crate::language::{FAULT_LINE_WORDS, edit};
 
 /// True for the first line of a fault.

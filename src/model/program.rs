@@ -2,7 +2,6 @@
 //!
 //! `language` produces it, `simulation` runs it, `verdict` checks its promises. Of the source text it keeps line numbers only.
 
-
 pub(crate) mod chance;
 pub(crate) mod conditions;
 pub(crate) mod control_flow;

@@ -107,11 +107,6 @@ fn a_usage_error_names_the_argument() {
 #[test]
 fn an_argument_without_effect_gets_a_warning_and_changes_nothing() {
     for (line, unused, named) in [
-        ("list", "--json", "--json"),
-        ("list", "outbox", "the argument"),
-        ("trace O1", "--json", "--json"),
-        ("text O1", "--events 5", "--events"),
-        ("link O1", "--json", "--json"),
         ("run O1 --events 50", "--events=50", "the first --events"),
         ("share O1 --as mermaid", "--theme dark", "--theme"),
         ("share O1 --as mermaid", "--language de-CH", "--language"),
@@ -136,6 +131,20 @@ fn an_argument_without_effect_gets_a_warning_and_changes_nothing() {
             warned.2
         );
         assert!(!plain.2.contains("warning"), "{line}: {}", plain.2);
+    }
+}
+
+#[test]
+fn an_argument_that_a_command_does_not_have_is_an_error() {
+    for line in [
+        "list --json",
+        "list outbox",
+        "trace O1 --json",
+        "text O1 --events 5",
+        "repair O1 --events 5",
+    ] {
+        let message = error(&words(line));
+        assert!(message.contains("unexpected argument"), "{line}: {message}");
     }
 }
 
@@ -354,5 +363,4 @@ fn the_guide_and_the_grammar_are_in_the_program() {
         out(&["guide", "--grammar"]),
         include_str!("../../src/language/grammar.md")
     );
-    assert!(out(&["help", "language"]).contains("crashpoint guide | less"));
 }

@@ -1,6 +1,5 @@
 //! The trace: the events of a run, immutable.
 
-
 use crate::base::fact::EventId;
 use crate::base::value::{Millis, Name};
 pub use crate::engine::broker::RecordChange;
