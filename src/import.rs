@@ -60,7 +60,7 @@ mod write;
 pub use annotate::{annotate, confirm_all, set, set_answer, table};
 pub use interpret::judging::import;
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
-pub(crate) use interpret::programs;
+pub(crate) use interpret::program;
 pub use outcome::ImportOutcome;
 pub use postgres_log::{is_log, log};
 pub use questions::kinds::{AnswerKind, QuestionKind};

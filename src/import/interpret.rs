@@ -45,8 +45,6 @@ pub(super) struct Reading {
     open: Vec<OpenQuestion>,
     /// Makes the scenario promise nothing.
     is_unjudged: bool,
-    /// See [`FlowOutline::is_as_released`].
-    is_as_released: bool,
     /// Parties whose comment differs from the proposal.
     corrected: Vec<usize>,
     title: String,
@@ -62,12 +60,7 @@ struct OpenQuestion {
 
 impl Reading {
     pub fn of(diagram: &Diagram, answers: &ImportAnswers) -> Reading {
-        Reading::new(diagram, answers, false)
-    }
-
-    fn new(diagram: &Diagram, answers: &ImportAnswers, is_as_released: bool) -> Reading {
         let mut reading = Reading {
-            is_as_released,
             comments: Comments::of(diagram),
             answers: answers.clone(),
             title: diagram.title.clone(),
@@ -131,14 +124,11 @@ fn given(answers: &ImportAnswers, question: QuestionId) -> Option<AnswerKind> {
         .map(|(_, answer)| *answer)
 }
 
-/// Returns the program of a diagram, and the one that release fc2d028 wrote for it. Runs nothing.
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
-pub(crate) fn programs(diagram: &Diagram) -> [String; 2] {
-    [false, true].map(|is_as_released| match super::read::exact_form::ExactForm::of(diagram) {
-        Some(exact) => exact.text,
-        None => {
-            let reading = Reading::new(diagram, &ImportAnswers::new(), is_as_released);
-            super::outcome::readable(reading.scenario(&reading.answers).0).0
-        }
-    })
+/// Returns the program of a diagram. Runs nothing.
+pub(crate) fn program(diagram: &Diagram) -> String {
+    if let Some(exact) = super::read::exact_form::ExactForm::of(diagram) {
+        return exact.text;
+    }
+    let reading = Reading::of(diagram, &ImportAnswers::new());
+    super::outcome::readable(reading.scenario(&reading.answers).0).0
 }

@@ -17,9 +17,6 @@ pub(crate) struct FlowOutline {
     pub tables: Vec<OutlineTable>,
     pub queues: Vec<OutlineQueue>,
     pub passes: Vec<OutlinePass>,
-    /// Gives the program of release fc2d028, in which all relays of a table share one flag `sent`. The numbers of `--answer` follow
-    /// from that program, and released links have it.
-    pub is_as_released: bool,
 }
 
 #[derive(Clone, Debug)]

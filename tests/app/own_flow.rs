@@ -107,11 +107,11 @@ fn a_consumer_without_a_database_gets_one_with_its_inbox() {
 }
 
 #[test]
-fn the_program_of_a_released_link_is_no_edit_of_its_diagram() {
+fn a_link_keeps_its_program_if_its_diagram_gives_another_one() {
     let model = pasted(SIGNUP);
-    let released = model.session.text.replace(" like kafka", "");
-    let link = crashpoint::app::core::carried::link(&released, &Default::default()).expect("a link");
-    let mut model = open_at(&link);
-    assert_eq!(view(&model).diagram.expect("the panel").questions.len(), 2);
-    assert!(!comment(&mut model).contains("was changed"));
+    let linked = model.session.text.replace(" like kafka", "");
+    let link = crashpoint::app::core::carried::link(&linked, &Default::default()).expect("a link");
+    let model = open_at(&link);
+    assert_eq!(*model.session.text, linked);
+    assert!(view(&model).diagram.is_some());
 }

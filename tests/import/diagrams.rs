@@ -80,30 +80,6 @@ fn diagrams_lead_to_their_questions_and_verdicts() {
 }
 
 #[test]
-#[ignore = "slow: make test-all"]
-fn released_numbers_name_the_same_questions() {
-    let examples = super::examples();
-    for line in include_str!("released_questions.txt")
-        .lines()
-        .filter(|line| !line.starts_with('#'))
-    {
-        let (name, released) = line.split_once(": ").expect("a file and its questions");
-        let (_, text) = examples.iter().find(|(own, _)| own == name).expect("an example");
-        // The release had no comments.
-        let plain: Vec<&str> = text.lines().filter(|line| !line.contains("crashpoint:")).collect();
-        let questions = super::imported(&plain.join("\n")).questions;
-        let asked: String = questions
-            .iter()
-            .map(|own| format!("{} {}, ", kind(own), own.about))
-            .collect();
-        assert!(
-            asked.starts_with(&format!("{released}, ")),
-            "{name} asks {asked}not {released}"
-        );
-    }
-}
-
-#[test]
 fn a_document_can_have_several_diagrams() {
     let text = "\
 # Orders

@@ -77,11 +77,10 @@ impl CarriedDiagram {
             .concat()
     }
 
-    /// Returns the program of the diagram, unless a scenario has it already, as this release or an earlier one writes it.
+    /// Returns the program of the diagram, unless a scenario has it already.
     pub fn program_unless(&self, scenario: &str) -> Option<String> {
-        let [program, released] = import::programs(&import::diagrams(&self.document()).first()?.read());
-        let differs = |program: &str| !has_same_code(program, scenario);
-        (differs(&program) && differs(&released)).then_some(program)
+        let program = import::program(&import::diagrams(&self.document()).first()?.read());
+        (!has_same_code(&program, scenario)).then_some(program)
     }
 
     /// Returns the diagram after a change of its [`document`](Self::document).

@@ -114,11 +114,7 @@ impl ImportState {
         };
         (self.marks, self.new_lines) = Default::default();
         let import = self.imports.get_mut(self.open?)?;
-        let is_released_program = || {
-            let linked = import.version().diagram().filter(|_| import.origin.is_none());
-            linked.is_some_and(|diagram| diagram.program_unless(text).is_none())
-        };
-        import.is_edited = !same_program(&import.version().text, text) && !is_released_program();
+        import.is_edited = !same_program(&import.version().text, text);
         self.table.follow(import.version(), session.document);
         self.table.is_copied = false;
         let is_new = import.document.replace(session.document).is_none();

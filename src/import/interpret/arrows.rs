@@ -92,17 +92,15 @@ impl Walk {
 impl Reading {
     pub(super) fn read_arrows(&mut self, diagram: &Diagram, parties: Vec<OutlineParty>, wholes: Vec<usize>) {
         let mut walk = Walk::new(diagram, parties, wholes);
-        walk.flows.outline.is_as_released = self.is_as_released;
         for (index, item) in diagram.drawn().enumerate() {
             self.read_item(&mut walk, index, item);
         }
         self.outline = walk.flows.outline;
         let race = self.outline.race(&walk.parallel).map(|line| (line, Unmodelled::Race));
-        let sweeper = (!self.is_as_released).then(|| self.outline.remove_sweeper()).flatten();
-        let sweeper = sweeper.map(|line| (line, Unmodelled::Sweeper));
+        let sweeper = self.outline.remove_sweeper().map(|line| (line, Unmodelled::Sweeper));
         let in_memory = self.outline.party_in_memory();
         let in_memory = in_memory.map(|party| diagram.participants[party].line);
-        let deferred = self.outline.deferred_work().filter(|_| !self.is_as_released);
+        let deferred = self.outline.deferred_work();
         let in_memory = in_memory.or(deferred).map(|line| (line, Unmodelled::InMemory));
         for (line, what) in walk
             .flows

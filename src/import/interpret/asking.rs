@@ -1,47 +1,15 @@
 //! Tries the other answers of each question, and chooses the questions that are worth asking.
 
-use super::{OpenQuestion, Reading, given};
+use super::{OpenQuestion, Reading};
 use crate::analysis::verdict::Verdict;
 use crate::base::sorting::SharedSort;
-use crate::import::outcome::{EVENTS_OF_ANSWERS_MAX, judged, outcome_within};
+use crate::import::outcome::{EVENTS_OF_ANSWERS_MAX, outcome_within};
 use crate::import::outline::{Act, PassStart};
 use crate::import::questions::QUESTIONS_MAX;
-use crate::import::{AnswerKind, Diagram, ImportAnswers, ImportOutcome, ImportQuestion, QuestionId, QuestionKind};
-
-use crate::language::outline::has_same_code;
+use crate::import::{AnswerKind, ImportOutcome, ImportQuestion, QuestionId, QuestionKind};
 use crate::model::draft::Unmodelled;
 
 impl Reading {
-    /// Returns the order that the questions had in release fc2d028, since `--answer` names them by number. Empty if it is the present one.
-    pub(super) fn released_order(&self, diagram: &Diagram) -> Vec<QuestionId> {
-        let released = Reading::new(diagram, &ImportAnswers::new(), true);
-        let (by_notes, text) = (released.order_by_notes(diagram), released.scenario(&released.answers).0);
-        match has_same_code(&text, &self.scenario(&self.answers).0) {
-            true => by_notes,
-            false => released.order(&by_notes),
-        }
-    }
-
-    fn order(&self, first: &[QuestionId]) -> Vec<QuestionId> {
-        let (text, outcome) = judged(self.scenario(&self.answers).0);
-        let questions = self.questions(&text, &self.qualified(outcome), first);
-        questions.iter().map(|question| question.id).collect()
-    }
-
-    /// Returns the order of the questions if a note suggests an answer that does not hold by itself. `--answer` has always numbered
-    /// them as if it did.
-    fn order_by_notes(&self, diagram: &Diagram) -> Vec<QuestionId> {
-        let suggested = self
-            .open
-            .iter()
-            .filter(|open| open.chosen > 0 && given(&self.answers, open.id).is_none());
-        let suggested: ImportAnswers = suggested.map(|open| (open.id, open.possible[0])).collect();
-        if suggested.is_empty() {
-            return Vec::new();
-        }
-        Reading::new(diagram, &suggested, true).order(&[])
-    }
-
     /// Returns the questions to ask: those of `first`, then the most decisive. `text` and `outcome` are those of the chosen answers.
     pub(super) fn questions(&self, text: &str, outcome: &ImportOutcome, first: &[QuestionId]) -> Vec<ImportQuestion> {
         let mut events = EVENTS_OF_ANSWERS_MAX;

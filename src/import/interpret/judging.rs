@@ -39,10 +39,7 @@ fn of_sketch(diagram: &Diagram, answers: &ImportAnswers) -> Import {
     }
     import.outcome = reading.qualified(import.outcome);
     // An answer that was given can be taken back, whatever it changes by now.
-    let kept = match answers.is_empty() {
-        true => reading.released_order(diagram),
-        false => answers.iter().map(|(question, _)| *question).collect(),
-    };
+    let kept = Vec::from_iter(answers.iter().map(|(question, _)| *question));
     import.questions = reading.questions(&import.text, &import.outcome, &kept);
     // With an answer of the user, a broken run can be what the answer means.
     import.guesses = reading.guesses(outcome.fails_without_crash && answers.is_empty());

@@ -83,9 +83,7 @@ impl Reading {
                 word: words[party].clone(),
                 role,
                 product,
-                is_in_memory: matches!(role, Broker | Database | Cache)
-                    && !self.is_as_released
-                    && is_in_memory(&participant.label),
+                is_in_memory: matches!(role, Broker | Database | Cache) && is_in_memory(&participant.label),
                 hints: Hints {
                     acks_on_receipt: acks_on_receipt(&participant.label),
                     ..Hints::default()
@@ -103,7 +101,7 @@ impl Reading {
         comment: Option<&TableComment<Option<PartyStanding>>>,
     ) -> Option<&'static Product> {
         let Some(comment) = comment else {
-            let proposes = !self.comments.are_complete() && !self.is_as_released;
+            let proposes = !self.comments.are_complete();
             return product::mentioned_in(&format!("{} {}", participant.label, participant.id)).filter(|_| proposes);
         };
         let own = self.comments.parties.iter().find(|own| own.line == comment.line)?;

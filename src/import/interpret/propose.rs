@@ -1,10 +1,9 @@
 //! Proposes a meaning for each party, block and arrow, from its words and its neighbours.
 //!
-//! A wrong proposal costs the user one correction, so a rule belongs here only if many diagrams need it. `--answer` names the questions
-//! by their order, which follows from the proposals: `tests/import/released_questions.txt` pins it for the examples.
+//! A wrong proposal costs the user one correction, so a rule belongs here only if many diagrams need it.
 //!
 //! A new meaning goes into `src/import/table/vocabulary.rs` and `docs/diagrams.md`. Test a rule with a diagram of your own in
-//! `tests/import/diagrams`. A new kind of question is ruled out, since `QuestionKind` is released.
+//! `tests/import/diagrams`.
 //!
 //! Words only propose. A key is proposed for SQL that has one and for a call that gives its value, never for a note or a `TODO`.
 

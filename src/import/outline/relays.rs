@@ -59,26 +59,20 @@ impl FlowOutline {
 
     fn first_instance(&self, pass: usize) -> Option<usize> {
         let (own, table) = (&self.passes[pass], self.passes[pass].polled()?);
-        let is_first =
-            |other: &OutlinePass| other.start == own.start && (self.is_as_released || own.repeats(other, table));
+        let is_first = |other: &OutlinePass| other.start == own.start && own.repeats(other, table);
         self.passes[..pass].iter().position(is_first)
     }
 
-    /// Returns the values that an update of a relay gives to the row that it has taken.
-    pub fn mark(&self, pass: usize, value: Option<&RowValue>) -> Vec<RowValue> {
-        let sent = RowValue::Flag(SENT.to_owned());
-        if self.is_as_released {
-            return [&sent]
-                .into_iter()
-                .chain(value.filter(|value| **value != sent))
-                .cloned()
-                .collect();
-        }
+    /// Returns the value that an update of a relay gives to the row that it has taken.
+    pub fn mark(&self, pass: usize, value: Option<&RowValue>) -> RowValue {
         let of_first = || {
             let first = &self.passes[self.first_instance(pass)?];
             first.updates(first.polled()?).next_back()?
         };
-        vec![value.or_else(of_first).cloned().unwrap_or(sent)]
+        value
+            .or_else(of_first)
+            .cloned()
+            .unwrap_or_else(|| RowValue::Flag(SENT.to_owned()))
     }
 
     /// Returns the values of the rows that a relay no longer takes.
@@ -86,9 +80,8 @@ impl FlowOutline {
         let own = &self.passes[pass];
         match (own.polled(), self.first_instance(pass)) {
             (None, _) => Vec::new(),
-            _ if self.is_as_released => self.mark(pass, None),
             (Some(table), Some(first)) if !own.marks(table) => self.marks(first),
-            (Some(table), _) => own.updates(table).flat_map(|value| self.mark(pass, value)).collect(),
+            (Some(table), _) => own.updates(table).map(|value| self.mark(pass, value)).collect(),
         }
     }
 
@@ -151,10 +144,7 @@ impl FlowOutline {
 
     /// Returns the earlier pass whose work a relay makes up for: it sets the same status, or is an instance of that pass.
     pub fn retried_by(&self, pass: usize) -> Option<usize> {
-        let (own, table) = (
-            &self.passes[pass],
-            self.passes[pass].polled().filter(|_| !self.is_as_released)?,
-        );
+        let (own, table) = (&self.passes[pass], self.passes[pass].polled()?);
         let mark = own.updates(table).next_back().flatten();
         let has_mark = |other: &OutlinePass| mark.is_some() && other.updates(table).any(|value| value == mark);
         self.first_instance(pass)

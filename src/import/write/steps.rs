@@ -50,17 +50,14 @@ impl Writer<'_> {
                     _ => format!("{label}{insert}"),
                 }
             }
-            Act::Delete(deleted) if outline.is_as_released && own.polled() == Some(*deleted) => {
-                format!("{label}update {table} set sent = true where id = :{id}")
-            }
             Act::Delete(_) => format!("{label}delete from {table} where id = :{id}"),
             Act::Update(updated, value) => {
-                let values = match own.polled() == Some(*updated) {
-                    true => outline.mark(pass, value.as_ref()),
-                    false => Vec::from_iter(value.clone()),
+                let value = match own.polled() == Some(*updated) {
+                    true => Some(outline.mark(pass, value.as_ref())),
+                    false => value.clone(),
                 };
-                let values: Vec<String> = values.iter().map(assignment).collect();
-                format!("{label}update {table} set {} where id = :{id}", values.join(", "))
+                let change = value.as_ref().map(assignment).unwrap_or_default();
+                format!("{label}update {table} set {change} where id = :{id}")
             }
             Act::LookUp(_) | Act::Claim(_) => {
                 let done = prefixed(" and ", &self.sign_of_work(pass, &step.act).unwrap_or_default());
