@@ -1,6 +1,5 @@
 //! Outside parties whose call is a mail.
 
-use crate::catalog::scenarios;
 use crate::model::program::{Relation, Scenario};
 
 const WORDS: [&str; 9] = [
@@ -18,11 +17,7 @@ pub(crate) fn is_mailer(party: &str) -> bool {
 pub(crate) struct Mailers(Vec<Relation>);
 
 impl Mailers {
-    /// A preset has none: it keeps its released sentences.
     pub fn of(scenario: &Scenario) -> Mailers {
-        if scenarios::find(&scenario.id).is_some() {
-            return Mailers::default();
-        }
         let parties = (0..).zip(&scenario.program.outsides);
         let mailers = parties.filter(|(_, party)| is_mailer(&party.record.name));
         Mailers(mailers.map(|(index, _)| Relation::Outside(index)).collect())
