@@ -124,17 +124,14 @@ pub struct PendingRow {
 impl Database {
     /// Creates the tables and inserts the initial rows, stamped [`INITIAL`]. Fails if an initial insert fails.
     pub fn new(schema: &DatabaseSchema) -> Result<Database, Failure> {
-        Database::with_id_series(schema, 0)
-    }
-
-    /// As [`Database::new`], for one of several databases.
-    pub(in crate::engine) fn with_id_series(schema: &DatabaseSchema, id_series: u16) -> Result<Database, Failure> {
         let advisory = TableSchema {
             name: Name::from("advisory locks"),
             names: Rc::new([]),
             columns: Vec::new(),
             uniques: Vec::new(),
             checks: Vec::new(),
+            foreign_keys: Vec::new(),
+            is_unlogged: false,
         };
         let tables = schema.tables.iter().chain([&advisory]);
         let mut database = Database {
@@ -148,7 +145,7 @@ impl Database {
             volatile_reads: 0,
             has_exceeded_steps: false,
             uuids: 0,
-            id_series,
+            id_series: schema.id_series,
             last_transaction_id: schema.has_transaction_ids.then_some(0),
         };
         for insert in &schema.initial {

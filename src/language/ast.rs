@@ -7,6 +7,7 @@ mod promises;
 mod services;
 mod sql;
 
+pub use crate::model::expression::TypeDetail;
 pub use parties::*;
 pub use promises::*;
 pub use services::*;
@@ -75,19 +76,6 @@ pub struct ScenarioHeader {
     pub pattern: Option<Rc<str>>,
     pub reports: Vec<Rc<str>>,
     pub until: Option<Millis>,
-}
-
-/// The part of a declared type that its [`SqlType`] leaves out.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum TypeDetail {
-    Plain,
-    /// `json` or `jsonb`.
-    Json,
-    Uuid,
-    /// With the type of its items.
-    Array(SqlType),
-    /// The decimal places of `numeric(10, 2)`.
-    Scale(i64),
 }
 
 #[derive(Clone, Debug, PartialEq)]

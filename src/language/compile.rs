@@ -68,10 +68,7 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     settings::check_offsets(file, &settings, &services, &symbols, diagnostics);
     let promises = promise::promises(file, &symbols, diagnostics);
     settings.allowed_differences = promise::allowed_differences(file, &symbols, diagnostics);
-    settings.id_series = id_series::assign(&symbols.databases, &services);
-    settings.json_columns = symbols.declared.json_columns();
-    settings.uuid_columns = symbols.declared.uuid_columns();
-    settings.unlogged_tables = tables::unlogged(file);
+    id_series::assign(&mut symbols.databases, &services);
     settings.cut_numbers = symbols.decimals.cut_numbers();
     settings.chance_decisions = chance::decisions(&services);
     find_transaction_ids(&mut symbols.databases, &services);

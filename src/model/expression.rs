@@ -2,25 +2,33 @@
 //!
 //! SQL's rules hold everywhere: three-valued logic, no implicit conversion between numbers and text.
 //! Must not depend on where a value is stored: columns, variables and sub-selects are read through the scope.
+//!
+//! # To add an SQL function
+//!
+//! 1. Add a variant of [`Function`].
+//! 2. Give it a name and types in `src/language/compile/signatures.rs`, and a value in
+//!    `src/model/expression/evaluate/sql_function.rs`. Add the name to the grammar.
+//! 3. Add a case to `tests/external/conformance/database/cases/statements.txt`, which runs in the engine and on PostgreSQL.
 
 use crate::base::limits;
 use crate::base::value::{Millis, Name, Row, Value};
-use constraint::{EnumType, ParentKey};
+use enum_type::EnumType;
 use statement::Select;
 use std::rc::Rc;
 
-pub(super) mod constraint;
+pub(super) mod enum_type;
 mod evaluate;
-mod further;
 pub(super) mod statement;
 mod visit;
 
 pub(crate) use evaluate::{
-    PLACES, array_items, cast, constant_places, give_stored_form, is_json, looks_like_json, normal_uuid,
-    parse_interval, several_rows, type_name,
+    PLACES, array_items, cast, constant_places, is_json, looks_like_json, normal_uuid, parse_interval, several_rows,
+    type_name,
 };
 pub use evaluate::{aggregate, evaluate, is_true};
-pub(crate) use further::{FurtherFunction, UUID_PREFIXES};
+
+/// Prefixes with which [`Function::Fresh`] gives a uuid of version 4 or 7. The databases have other ones.
+pub(crate) const UUID_PREFIXES: [&str; 2] = ["00000000-0000-4000-9000", "00000000-0000-7000-9000"];
 
 /// Position of a variable of a task or of an instance, or of a parameter of a statement.
 pub type Slot = u16;
@@ -79,6 +87,24 @@ pub enum Expr {
     Query(Rc<Query>),
     /// `(select …)` outside SQL: the first field of the single row of a list; null without a row.
     Only(Box<Expr>),
+}
+
+impl Expr {
+    /// The operand of a comparison as it is written, without the call that makes JSON or a uuid comparable.
+    pub(crate) fn written_operand(&self) -> &Expr {
+        match self.as_call() {
+            Some((Function::NormalJson | Function::JsonSortKey | Function::NormalUuid, [operand])) => operand,
+            _ => self,
+        }
+    }
+
+    /// The function that it calls, with the arguments as a slice for patterns.
+    pub(crate) fn as_call(&self) -> Option<(Function, &[Expr])> {
+        match self {
+            Expr::Call(function, arguments) => Some((*function, arguments)),
+            _ => None,
+        }
+    }
 }
 
 /// A select in a promise. It reads the committed rows at the end of the run.
@@ -142,6 +168,36 @@ pub enum Function {
     Length,
     /// `fresh('pay')` = pay-1, pay-2, …: unique in the whole run. Not in SQL.
     Fresh,
+    /// `json -> key`.
+    JsonPart,
+    /// `json ->> key`.
+    JsonText,
+    /// `jsonb_build_object(key, value, …)`.
+    JsonObject,
+    /// `json || json`.
+    JsonMerge,
+    /// `uuidv7()`, from a new uuid of the database.
+    OrderedUuid,
+    /// `random()`, from a new id.
+    Random,
+    /// `:rows.id` in `any(…)`, from the rows and the name of the field.
+    FieldOfEach,
+    /// Its argument, which is known to be JSON: `jsonb_build_object` nests it.
+    NestedJson,
+    /// JSON in one spelling for all equal values.
+    NormalJson,
+    /// A text that sorts as its JSON does.
+    JsonSortKey,
+    /// The JSON array with the items of an array. The second argument is a cast to their type.
+    ArrayAsJson,
+    /// `array || array`.
+    JoinedArrays,
+    /// A uuid in its usual spelling. Any other value stays as it is.
+    NormalUuid,
+    /// The same for the items of an array or a list.
+    NormalUuids,
+    /// A number, rounded to this many decimal places.
+    Rounded,
     // In SQL only.
     /// `clock_timestamp()`: the current instant, also within a transaction.
     Clock,
@@ -203,13 +259,15 @@ pub enum Function {
     ToTimestamp,
     /// `pg_notify(channel, payload)`. No session listens, so it has no effect.
     Notify,
-    /// The condition of a foreign key.
-    References(ParentKey),
     /// `starts_with(text, prefix)`. Unlike in `like`, `%` and `_` stand for themselves.
     StartsWith,
 }
 
 impl Function {
+    pub fn call(self, arguments: Vec<Expr>) -> Expr {
+        Expr::Call(self, arguments)
+    }
+
     /// True if a call changes something, so that it must run exactly where PostgreSQL runs it.
     pub fn has_effects(self) -> bool {
         matches!(
@@ -254,6 +312,28 @@ pub enum SqlType {
     Interval,
     /// `numeric`, `double precision`, with three decimal places.
     Numeric,
+}
+
+/// The part of a declared type that its [`SqlType`] leaves out.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum TypeDetail {
+    Plain,
+    /// `json` or `jsonb`.
+    Json,
+    Uuid,
+    /// With the type of its items.
+    Array(SqlType),
+    /// The decimal places of `numeric(10, 2)`.
+    Scale(i64),
+}
+
+/// The change that a declared type makes to a value that is stored or cast.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum StoredForm {
+    /// To this many decimal places.
+    Rounded(i64),
+    /// The usual spelling.
+    Uuid,
 }
 
 /// Class of a failed request or expression; `on CLASS` handlers catch it.

@@ -34,6 +34,7 @@ pub use fault::{
 };
 pub use finding::{ExpectedFinding, FindingKind};
 pub use intake::Intake;
+pub(crate) use lookup::TableColumn;
 pub use lookup::{InstanceId, Party, StepId};
 pub use missing_site::MissingSite;
 pub use promise::{

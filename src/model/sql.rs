@@ -6,17 +6,17 @@ mod extent;
 mod foreign_key;
 mod parts;
 
-pub use crate::model::expression::constraint::{EnumType, ParentKey, ReferentialAction};
+pub use crate::model::expression::enum_type::EnumType;
 pub use crate::model::expression::statement::{
     ConflictUpdate, Delete, Insert, Isolation, Items, Join, JoinPart, LockStrength, LockWait, NO_TABLE, OnConflict,
     OrderBy, RowLock, RowSource, Select, Statement, Union, Update, Window, With,
 };
 pub(crate) use extent::{Excess, Extent};
-pub(crate) use foreign_key::ForeignKey;
+pub use foreign_key::{ForeignKey, ParentKey, ReferentialAction};
 pub use parts::tables;
 
 use crate::base::value::{Name, Value};
-use crate::model::expression::{Expr, SqlType};
+use crate::model::expression::{Expr, SqlType, StoredForm, TypeDetail};
 use std::rc::Rc;
 
 /// A table, or an outside party's record of effects.
@@ -29,12 +29,15 @@ pub struct TableSchema {
     /// Unique constraints in text order, with the primary key.
     pub uniques: Vec<Unique>,
     pub checks: Vec<Check>,
+    pub foreign_keys: Vec<ForeignKey>,
+    /// It runs as other tables do.
+    pub is_unlogged: bool,
 }
 
 /// A condition that every row must meet: of a `check`, or of a type with a limit (`varchar(20)`, `smallint`).
 #[derive(Clone, Debug, PartialEq)]
 pub struct Check {
-    /// Message of the error; of a foreign key, its name.
+    /// Message of the error.
     pub violation: Name,
     /// Violated if it is false; null is accepted.
     pub condition: Expr,
@@ -43,7 +46,12 @@ pub struct Check {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Column {
     pub name: Name,
+    /// Of its declaration.
+    pub line: u32,
     pub kind: SqlType,
+    pub detail: TypeDetail,
+    /// `None` if it stores each value as it is.
+    pub stored_form: Option<StoredForm>,
     pub not_null: bool,
     pub enum_type: Option<Rc<EnumType>>,
     pub default: Default,
@@ -76,9 +84,28 @@ pub struct DatabaseSchema {
     pub initial: Vec<Insert>,
     /// A statement or a default asks for ids of transactions.
     pub has_transaction_ids: bool,
+    /// Part of each uuid that it draws; see `program::id_series`.
+    pub id_series: u16,
+}
+
+impl DatabaseSchema {
+    /// Each with the number of its table.
+    pub(crate) fn foreign_keys(&self) -> impl Iterator<Item = (u16, &ForeignKey)> {
+        let tables = (0..).zip(&self.tables);
+        tables.flat_map(|(table, schema)| schema.foreign_keys.iter().map(move |key| (table, key)))
+    }
 }
 
 impl TableSchema {
+    /// Gives the values of a new row the forms of their declared types.
+    pub(crate) fn give_stored_forms(&self, values: &mut [Value]) {
+        for (column, value) in self.columns.iter().zip(values) {
+            if let Some(form) = column.stored_form {
+                *value = form.of(value);
+            }
+        }
+    }
+
     /// The first column that is unique by itself.
     pub(crate) fn single_key(&self) -> Option<&Name> {
         let key = self.uniques.iter().find(|key| key.columns.len() == 1)?;

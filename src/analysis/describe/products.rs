@@ -3,11 +3,9 @@
 use super::skipped_parts::skipped_parts;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Duration, Millis};
-use crate::model::expression::FurtherFunction;
 use crate::model::program::product::{self, Clause, Product, ProductDefault};
 use crate::model::program::settings::{self, AssumedSetting};
 use crate::model::program::{BrokerSchema, Note, Scenario};
-use crate::model::sql::Check;
 
 /// The one word that all sentences about a scenario have for a queue's `lease`. A variant of the message `lease-word`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -164,13 +162,7 @@ pub(crate) fn chosen_length(scenario: &Scenario, language: Language) -> Option<S
 /// For each outside party whose columns have conditions: its number, and the sentence that they have no effect.
 pub fn ignored_checks(scenario: &Scenario, language: Language) -> Vec<(u16, String)> {
     let parties = (0..).zip(&scenario.program.outsides);
-    let only_rounds = |check: &Check| {
-        matches!(
-            FurtherFunction::of(&check.condition),
-            Some((FurtherFunction::StoredAs, _))
-        )
-    };
-    let checked = parties.filter(|(_, party)| !party.record.checks.iter().all(only_rounds));
+    let checked = parties.filter(|(_, party)| !party.record.checks.is_empty());
     checked
         .map(|(number, party)| (number, texts::outside_check_ignored(language, &party.record.name)))
         .collect()
@@ -178,10 +170,12 @@ pub fn ignored_checks(scenario: &Scenario, language: Language) -> Vec<(u16, Stri
 
 /// For each `unlogged` table: the number of its database, and the sentence that it keeps its rows.
 pub(crate) fn unlogged_tables(scenario: &Scenario, language: Language) -> Vec<(u16, String)> {
-    let tables = scenario.program.settings.unlogged_tables.iter();
-    tables
-        .map(|(database, table)| (*database, texts::unlogged_ignored(language, table)))
-        .collect()
+    let mut sentences = Vec::new();
+    for (number, database) in (0..).zip(&scenario.program.databases) {
+        let unlogged = database.tables.iter().filter(|table| table.is_unlogged);
+        sentences.extend(unlogged.map(|table| (number, texts::unlogged_ignored(language, &table.name))));
+    }
+    sentences
 }
 
 /// "sqs (RabbitMQ)": a name alone can suggest another product.

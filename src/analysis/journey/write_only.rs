@@ -13,7 +13,7 @@ pub(super) fn tables(scenario: &Scenario) -> Vec<Relation> {
     let excuses = scenario.promises.iter().flat_map(|promise| &promise.unless);
     used.extend(excuses.map(|set| set.relation.source()));
     for (database, schema) in (0..).zip(&program.databases) {
-        let parents = schema.foreign_keys().map(|key| key.parent.table);
+        let parents = schema.foreign_keys().map(|(_, key)| key.parent.table);
         used.extend(parents.map(|table| Relation::Table { database, table }));
     }
     for block in TriggerBlock::all(program) {

@@ -7,9 +7,8 @@ use crate::base::texts;
 use crate::base::value::{Row, Value};
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Trace, run};
-use crate::model::expression::{is_json, looks_like_json};
-use crate::model::program::settings::JsonColumn;
-use crate::model::program::{Fault, Program, Relation, Scenario, Service};
+use crate::model::expression::{TypeDetail, is_json, looks_like_json};
+use crate::model::program::{Fault, Program, Scenario, Service, TableColumn};
 use std::collections::BTreeSet;
 
 const KIND: &str = "invalid-json";
@@ -33,7 +32,7 @@ impl InvalidJson {
         }
         for (_, line, request) in program.services.iter().flat_map(Service::requests) {
             let written = program.written_by(request);
-            if columns(program).any(|column| written.contains(&column.relation)) {
+            if columns(program).any(|column| written.contains(&column.table)) {
                 found.unseen.insert(line);
             }
         }
@@ -68,27 +67,26 @@ impl InvalidJson {
 }
 
 /// An outside party accepts every value.
-fn columns(program: &Program) -> impl Iterator<Item = &JsonColumn> {
-    let all = program.settings.json_columns.iter();
-    all.filter(|column| matches!(column.relation, Relation::Table { .. }))
+fn columns(program: &Program) -> impl Iterator<Item = TableColumn<'_>> {
+    program.table_columns(TypeDetail::Json)
 }
 
-fn invalid<'r>(row: &'r Row, column: &JsonColumn) -> Option<&'r str> {
-    match row.values().get(column.column)? {
+fn invalid<'r>(row: &'r Row, column: TableColumn<'_>) -> Option<&'r str> {
+    match row.values().get(column.position)? {
         Value::Text(text) if looks_like_json(text) && !is_json(text) => Some(text),
         _ => None,
     }
 }
 
 /// Returns the invalid values of a column, each with the line that has brought it into its row.
-fn stored<'t>(text: &str, trace: &'t Trace, column: &JsonColumn) -> Vec<(u32, &'t str)> {
+fn stored<'t>(text: &str, trace: &'t Trace, column: TableColumn<'_>) -> Vec<(u32, &'t str)> {
     let (mut found, mut without_line, mut known) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
-    for fact in trace.last.facts(column.relation).iter() {
+    for fact in trace.last.facts(column.table).iter() {
         let Some(value) = invalid(&fact.row, column).filter(|value| known.insert((fact.identity, *value))) else {
             continue;
         };
         if fact.stamp == INITIAL {
-            found.push((line_of_literal(text, value).unwrap_or(column.line), value));
+            found.push((line_of_literal(text, value).unwrap_or(column.declared.line), value));
         } else {
             without_line.insert((fact.identity, value));
         }
@@ -102,7 +100,7 @@ fn stored<'t>(text: &str, trace: &'t Trace, column: &JsonColumn) -> Vec<(u32, &'
         let EventKind::Step { line, .. } = trace.events[event as usize].kind else {
             continue;
         };
-        for change in step.changed.iter().filter(|change| change.relation == column.relation) {
+        for change in step.changed.iter().filter(|change| change.relation == column.table) {
             if let Some(value) = change.row.as_ref().and_then(|row| invalid(row, column))
                 && without_line.remove(&(change.identity, value))
             {
@@ -120,11 +118,8 @@ fn line_of_literal(text: &str, value: &str) -> Option<u32> {
         .find_map(|(number, line)| line.contains(&literal).then_some(number))
 }
 
-fn doubt(program: &Program, column: &JsonColumn, line: u32, value: &str) -> Doubt {
-    let name = program
-        .table_schema(column.relation)
-        .map_or("", |schema| &schema.names[column.column]);
-    let subject = format!("{}.{name}", program.relation_name(column.relation));
+fn doubt(program: &Program, column: TableColumn<'_>, line: u32, value: &str) -> Doubt {
+    let subject = format!("{}.{}", program.relation_name(column.table), column.declared.name);
     let shown = abridged(value.trim(), SHOWN_MAX);
     Doubt::at_line(KIND, line, &subject, |language| {
         texts::doubt_invalid_json(language, &line, &shown, &subject)

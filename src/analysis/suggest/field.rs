@@ -2,7 +2,7 @@
 
 use super::written::text_value;
 use crate::base::value::{Name, Row, Value};
-use crate::model::expression::{Expr, FurtherFunction, Slot, SqlType};
+use crate::model::expression::{Expr, Function, Slot, SqlType};
 use serde_json::Value as Json;
 
 /// Levels of objects that are looked into.
@@ -78,8 +78,8 @@ impl Field {
     }
 
     fn named_by(expr: &Expr, row: Slot) -> Option<Field> {
-        use FurtherFunction::{JsonPart, JsonText};
-        match (expr, FurtherFunction::of(expr)) {
+        use Function::{JsonPart, JsonText};
+        match (expr, expr.as_call()) {
             (Expr::Field(of, column), _) if **of == Expr::Local(row) => Some(Field::of_column(column)),
             (Expr::Cast(value, _), _) => Field::named_by(value, row),
             (_, Some((JsonPart | JsonText, [json, Expr::Literal(Value::Text(key))]))) => {
@@ -104,8 +104,8 @@ impl Field {
         let Some((last, objects)) = self.path.split_last() else {
             return column;
         };
-        let part = |json, key: &Name| FurtherFunction::JsonPart.call(vec![json, text_value(key)]);
-        let text = FurtherFunction::JsonText.call(vec![objects.iter().fold(column, part), text_value(last)]);
+        let part = |json, key: &Name| Function::JsonPart.call(vec![json, text_value(key)]);
+        let text = Function::JsonText.call(vec![objects.iter().fold(column, part), text_value(last)]);
         match self.cast {
             Some(kind) => Expr::Cast(Box::new(text), kind),
             None => text,

@@ -1,7 +1,7 @@
 //! Builds the conditions of suggested promises, and writes a promise as text.
 
 use crate::base::value::{Name, Value};
-use crate::model::expression::{Expr, Function, FurtherFunction, Operator, Slot, SqlType};
+use crate::model::expression::{Expr, Function, Operator, Slot, SqlType};
 use crate::model::program::{CAUSE, EFFECT, EffectCount, Program, Promise, PromiseKind, RowSet};
 
 pub(super) fn column(row: Slot, name: &Name) -> Expr {
@@ -74,7 +74,7 @@ pub(super) fn promise_text(promise: &Promise, program: &Program) -> Option<Strin
 }
 
 pub(super) fn expr_text(expr: &Expr) -> Option<String> {
-    let expr = FurtherFunction::written_operand(expr);
+    let expr = expr.written_operand();
     let level = precedence(expr);
     let operand = |operand: &Expr, least: u8| {
         let text = expr_text(operand)?;
@@ -120,9 +120,9 @@ pub(super) fn expr_text(expr: &Expr) -> Option<String> {
 
 /// The sign and the operands of `->` or `->>`.
 fn json_field(expr: &Expr) -> Option<(&'static str, &Expr, &Expr)> {
-    match FurtherFunction::of(expr)? {
-        (FurtherFunction::JsonPart, [json, key]) => Some(("->", json, key)),
-        (FurtherFunction::JsonText, [json, key]) => Some(("->>", json, key)),
+    match expr.as_call()? {
+        (Function::JsonPart, [json, key]) => Some(("->", json, key)),
+        (Function::JsonText, [json, key]) => Some(("->>", json, key)),
         _ => None,
     }
 }

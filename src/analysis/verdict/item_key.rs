@@ -5,7 +5,7 @@ use super::subject::shown_key;
 use crate::analysis::describe::key_or_first_value;
 use crate::base::short_names::is_uuid;
 use crate::base::value::{Name, Row, Value};
-use crate::model::expression::{Expr, FurtherFunction, evaluate};
+use crate::model::expression::{Expr, Function, evaluate};
 use crate::model::program::{CAUSE, Program, Promise, PromiseKind, Relation};
 
 /// Returns the columns of the cause that a condition reads.
@@ -55,7 +55,7 @@ fn matching_of(promise: &Promise, relation: Relation) -> Option<&Expr> {
 fn payload_field(condition: &Expr, cause: &Row) -> Option<Value> {
     let mut values = Vec::new();
     condition.visit(&mut |part| {
-        if let Some((FurtherFunction::JsonText | FurtherFunction::JsonPart, _)) = FurtherFunction::of(part) {
+        if let Expr::Call(Function::JsonText | Function::JsonPart, _) = part {
             values.extend(evaluate(part, &PromiseRows::at(0).with(CAUSE, cause)));
         }
     });

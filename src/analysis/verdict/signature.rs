@@ -8,7 +8,7 @@ use super::promise_rows::PromiseRows;
 use super::{Finding, FindingDetails, Leftover, Subject};
 use crate::base::texts::{self, Language, instant};
 use crate::base::value::{Name, Row, Value};
-use crate::model::expression::{Expr, FurtherFunction, Operator, Slot, evaluate};
+use crate::model::expression::{Expr, Operator, Slot, evaluate};
 use crate::model::program::conditions::condition_columns;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{
@@ -287,7 +287,7 @@ pub(super) fn wanted(matching: &Expr, known: Slot, row: &Row, missing: Slot) -> 
     let mut conjuncts = flatten(matching, Operator::And).into_iter();
     conjuncts.find_map(|conjunct| {
         let (given, asked) = equality(conjunct, known, missing)?;
-        let [given, asked] = [given, asked].map(FurtherFunction::written_operand);
+        let [given, asked] = [given, asked].map(Expr::written_operand);
         solve(asked, evaluate(given, &scope).ok()?)
     })
 }

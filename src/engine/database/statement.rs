@@ -327,7 +327,7 @@ impl Executor<'_> {
         if self
             .schema
             .foreign_keys()
-            .any(|key| key.table == table || key.parent.table == table)
+            .any(|(child, key)| child == table || key.parent.table == table)
         {
             let before = before.cloned();
             self.unchecked.push_back(UncheckedRow {

@@ -4,7 +4,7 @@
 
 use crate::base::fact::{Change, Fact, Log, Stamp};
 use crate::base::value::{Row, Value};
-use crate::model::expression::{ErrorClass, Failure, SqlType, cast, give_stored_form};
+use crate::model::expression::{ErrorClass, Failure, SqlType, cast};
 use crate::model::program::Outside;
 use rpds::RedBlackTreeMap;
 
@@ -65,9 +65,7 @@ fn stored(outside: &Outside, row: &Row) -> Row {
             *value = whole;
         }
     }
-    for check in &outside.record.checks {
-        give_stored_form(&check.condition, &mut values);
-    }
+    outside.record.give_stored_forms(&mut values);
     Row::new(outside.record.names.clone(), values)
 }
 

@@ -89,14 +89,14 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
 
 /// [`check`] reports initial rows that a database refuses; a run continues without them.
 fn load(program: &Program, index: usize) -> Database {
-    let (schema, series) = (&program.databases[index], program.id_series(index));
-    Database::with_id_series(schema, series).unwrap_or_else(|_| {
+    let schema = &program.databases[index];
+    Database::new(schema).unwrap_or_else(|_| {
         let without = DatabaseSchema {
             initial: Vec::new(),
             ..schema.clone()
         };
         // Only initial rows can be refused.
-        Database::with_id_series(&without, series).expect("an empty database")
+        Database::new(&without).expect("an empty database")
     })
 }
 

@@ -1,12 +1,11 @@
-//! The parts of the declared types of columns that their schemas cannot hold.
+//! The declared types of all columns, for the expressions that are compiled before their schemas are complete.
 
 use super::types::Type;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{File, TableSyntax, TypeDetail};
-use crate::model::expression::{Expr, FurtherFunction, PLACES, SqlType};
+use crate::model::expression::{Expr, Function, PLACES, SqlType, StoredForm};
 use crate::model::program::Relation;
-use crate::model::program::settings::JsonColumn;
-use crate::model::sql::{Check, EnumType};
+use crate::model::sql::EnumType;
 use std::rc::Rc;
 
 #[derive(Default)]
@@ -22,7 +21,6 @@ struct DeclaredColumn {
     relation: Relation,
     position: usize,
     name: Name,
-    line: u32,
     detail: TypeDetail,
 }
 
@@ -43,7 +41,6 @@ impl DeclaredTypes {
                 relation,
                 position,
                 name: column.name.text.clone(),
-                line: column.name.span.line,
                 detail: column.detail,
             }));
         };
@@ -79,28 +76,23 @@ impl DeclaredTypes {
         }
     }
 
-    /// The checks with which a table or an outside party rounds its numbers and spells its uuids.
-    pub fn stored_forms(&self, relation: Relation) -> impl Iterator<Item = Check> {
-        let is_own = move |column: &&DeclaredColumn| column.relation == relation;
-        self.columns.iter().filter(is_own).filter_map(|declared| {
-            let column = u16::try_from(declared.position).ok()?;
-            let form = self.form(&Expr::Column { depth: 0, column }, declared.detail)?;
-            Some(Check {
-                violation: declared.name.clone(),
-                condition: FurtherFunction::StoredAs.call(vec![form]),
-            })
-        })
+    /// `None` if the type leaves a value as it is.
+    pub fn stored_form(&self, detail: TypeDetail) -> Option<StoredForm> {
+        match detail {
+            TypeDetail::Scale(places) => Some(StoredForm::Rounded(places)),
+            TypeDetail::Uuid if self.respells_uuids => Some(StoredForm::Uuid),
+            _ => None,
+        }
     }
 
     /// A value in the form of a type. `None` if the type leaves it as it is.
     pub fn form(&self, value: &Expr, detail: TypeDetail) -> Option<Expr> {
-        match detail {
-            TypeDetail::Scale(places) => {
-                Some(FurtherFunction::Rounded.call(vec![value.clone(), Expr::Literal(Value::Int(places))]))
+        Some(match self.stored_form(detail)? {
+            StoredForm::Rounded(places) => {
+                Function::Rounded.call(vec![value.clone(), Expr::Literal(Value::Int(places))])
             }
-            TypeDetail::Uuid if self.respells_uuids => Some(FurtherFunction::NormalUuid.call(vec![value.clone()])),
-            _ => None,
-        }
+            StoredForm::Uuid => Function::NormalUuid.call(vec![value.clone()]),
+        })
     }
 
     /// The decimal places to which a column rounds.
@@ -142,24 +134,5 @@ impl DeclaredTypes {
             .iter()
             .filter(|column| column.name.eq_ignore_ascii_case(name));
         named.any(|column| matches!(column.detail, TypeDetail::Array(_)) && column.is_of_table())
-    }
-
-    pub fn json_columns(&self) -> Vec<JsonColumn> {
-        let json = self.columns.iter().filter(|column| column.detail == TypeDetail::Json);
-        Vec::from_iter(json.map(|column| JsonColumn {
-            relation: column.relation,
-            column: column.position,
-            line: column.line,
-        }))
-    }
-
-    pub fn uuid_columns(&self) -> Vec<(Relation, usize)> {
-        let is_uuid = |column: &&DeclaredColumn| column.detail == TypeDetail::Uuid && column.is_of_table();
-        Vec::from_iter(
-            self.columns
-                .iter()
-                .filter(is_uuid)
-                .map(|column| (column.relation, column.position)),
-        )
     }
 }

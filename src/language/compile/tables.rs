@@ -39,15 +39,6 @@ pub fn declare(file: &File, symbols: &mut Symbols, diagnostics: &mut Vec<Diagnos
     }
 }
 
-pub fn unlogged(file: &File) -> Vec<(u16, String)> {
-    let mut found = Vec::new();
-    for (index, database) in file.databases.iter().enumerate() {
-        let tables = database.tables.iter().filter(|table| table.is_unlogged);
-        found.extend(tables.map(|table| (number(index), table.name.text.to_string())));
-    }
-    found
-}
-
 fn database(
     position: u16,
     database: &ast::DatabaseSyntax,
@@ -84,7 +75,7 @@ fn database(
     for (index, table) in database.tables.iter().enumerate() {
         for key in &table.foreign_keys {
             match foreign_key(key, index, &tables) {
-                Ok(check) => tables[index].checks.push(check), // there is one schema for each table
+                Ok(key) => tables[index].foreign_keys.push(key), // there is one schema for each table
                 Err(problem) => diagnostics.push(problem),
             }
         }
@@ -94,6 +85,7 @@ fn database(
         tables,
         initial: Vec::new(),
         has_transaction_ids: false,
+        id_series: 0,
     }
 }
 
@@ -152,6 +144,8 @@ fn table(
         columns: Vec::new(),
         uniques: Vec::new(),
         checks: Vec::new(),
+        foreign_keys: Vec::new(),
+        is_unlogged: table.is_unlogged,
     };
     for column in &table.columns {
         let default = match &column.default {
@@ -166,7 +160,10 @@ fn table(
         };
         schema.columns.push(Column {
             name: column.name.text.clone(),
+            line: column.name.span.line,
             kind: column.kind,
+            detail: column.detail,
+            stored_form: symbols.declared.stored_form(column.detail),
             not_null: column.not_null,
             enum_type: enum_type(column, enums),
             default,
@@ -180,7 +177,6 @@ fn table(
         let violation = violation(&check.rule, &schema.name);
         schema.checks.push(Check { violation, condition });
     }
-    schema.checks.extend(symbols.declared.stored_forms(relation));
     schema
 }
 

@@ -11,19 +11,19 @@ mod cast;
 mod declared_type;
 mod exact;
 mod function;
-mod further_function;
 mod json;
 mod json_order;
 mod sql_function;
+mod typed_function;
 
 pub(crate) use array::array_items;
 pub(crate) use cast::{cast, parse_interval, type_name};
-pub(crate) use declared_type::{give_stored_form, normal_uuid};
+pub(crate) use declared_type::normal_uuid;
 pub(crate) use exact::{PLACES, constant_places};
 pub use function::aggregate;
 pub(crate) use json::{is_json, looks_like_json};
 
-use super::{ErrorClass, Expr, Failure, Function, FurtherFunction, Operator, Scope, SqlType};
+use super::{ErrorClass, Expr, Failure, Function, Operator, Scope, SqlType};
 use crate::base::limits;
 use crate::base::value::{Name, Row, Value};
 use std::cmp::Ordering;
@@ -105,10 +105,7 @@ fn value_of(expr: &Expr, scope: &dyn Scope) -> Result<Value, Failure> {
         {
             exact::whole(*function, exact::computed(number, scope)?)?
         }
-        Expr::Call(function, arguments) => match FurtherFunction::of(expr) {
-            Some((further, arguments)) => further_function::call(further, arguments, scope)?,
-            None => function::call(*function, arguments, scope)?,
-        },
+        Expr::Call(function, arguments) => function::call(*function, arguments, scope)?,
         Expr::Aggregate(kind, of) => function::aggregate_of_list(*kind, of.as_deref(), scope)?,
         Expr::EmptyList => Value::List(Default::default()),
         Expr::Case(branches, otherwise) => {

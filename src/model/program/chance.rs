@@ -3,7 +3,7 @@
 //! Only variables are followed. A value in a row or message stays the same from one poll to the next.
 
 use super::{AssignTarget, Instruction, Pc, Request, Service};
-use crate::model::expression::{Expr, FurtherFunction};
+use crate::model::expression::{Expr, Function};
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
 
@@ -91,7 +91,7 @@ impl RandomVariables {
                 Expr::Parameter(slot) => parameters
                     .get(usize::from(slot))
                     .is_some_and(|value| self.is_random(value, &[])),
-                _ => matches!(FurtherFunction::of(part), Some((FurtherFunction::Random, _))),
+                _ => matches!(part, Expr::Call(Function::Random, _)),
             };
         });
         is_found

@@ -2,9 +2,9 @@
 //!
 //! Ids choose partitions, and so the runs of released links. A database therefore keeps series 0, unless another one draws the same there.
 
-use super::{Program, Service};
+use super::Service;
 use crate::base::sorting::SharedSort;
-use crate::model::expression::{Expr, Function, FurtherFunction};
+use crate::model::expression::{Expr, Function};
 use crate::model::sql::{DatabaseSchema, Default, Statement};
 
 #[derive(Clone, Copy, PartialEq)]
@@ -14,20 +14,12 @@ enum DrawnKind {
     Random,
 }
 
-impl Program {
-    pub(crate) fn id_series(&self, database: usize) -> u16 {
-        self.settings.id_series.get(database).copied().unwrap_or(0)
-    }
-}
-
-/// Returns the series by the number of the database.
-pub(crate) fn assign(databases: &[DatabaseSchema], services: &[Service]) -> Vec<u16> {
-    let mut series = vec![0; databases.len()];
+pub(crate) fn assign(databases: &mut [DatabaseSchema], services: &[Service]) {
     if databases.len() < 2 {
-        return series;
+        return;
     }
 
-    let numbered = (0..).zip(databases);
+    let numbered = (0..).zip(&*databases);
     let mut drawn = Vec::from_iter(numbered.map(|(number, schema)| (number, drawn_by(number, schema, services))));
     // Those with uuids choose first.
     drawn.sort_shared_by_key(|(number, kinds)| (kinds.iter().all(|kind| *kind == DrawnKind::Random), *number));
@@ -36,12 +28,11 @@ pub(crate) fn assign(databases: &[DatabaseSchema], services: &[Service]) -> Vec<
     for (number, kinds) in drawn {
         if kinds.iter().any(|kind| in_first_series.contains(kind)) {
             last_series += 1;
-            series[usize::from(number)] = last_series;
+            databases[usize::from(number)].id_series = last_series;
         } else {
             in_first_series.extend(kinds);
         }
     }
-    series
 }
 
 fn drawn_by(number: u16, schema: &DatabaseSchema, services: &[Service]) -> Vec<DrawnKind> {
@@ -63,10 +54,10 @@ fn drawn_by(number: u16, schema: &DatabaseSchema, services: &[Service]) -> Vec<D
 }
 
 fn add_kinds(expr: &Expr, kinds: &mut Vec<DrawnKind>) {
-    let kind = match (expr, FurtherFunction::of(expr)) {
-        (Expr::Call(Function::Uuid, _), _) => DrawnKind::Uuid,
-        (_, Some((FurtherFunction::OrderedUuid, _))) => DrawnKind::OrderedUuid,
-        (_, Some((FurtherFunction::Random, _))) => DrawnKind::Random,
+    let kind = match expr {
+        Expr::Call(Function::Uuid, _) => DrawnKind::Uuid,
+        Expr::Call(Function::OrderedUuid, _) => DrawnKind::OrderedUuid,
+        Expr::Call(Function::Random, _) => DrawnKind::Random,
         _ => return expr.for_each_operand(&mut |operand| add_kinds(operand, kinds)),
     };
     if !kinds.contains(&kind) {

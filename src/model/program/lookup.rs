@@ -6,7 +6,8 @@ use super::{
 };
 use crate::base::value::Name;
 use crate::model::expression::Expr;
-use crate::model::sql::TableSchema;
+use crate::model::expression::TypeDetail;
+use crate::model::sql::{Column, TableSchema};
 use std::ops::Range;
 
 /// Number of a process (an instance of a service) over all services, in text sequence, from 0.
@@ -28,6 +29,14 @@ pub struct StepId {
     pub step: u16,
     /// From 1.
     pub visit: u32,
+}
+
+/// A column with its place in the program.
+#[derive(Clone, Copy)]
+pub(crate) struct TableColumn<'p> {
+    pub table: Relation,
+    pub position: usize,
+    pub declared: &'p Column,
 }
 
 impl Program {
@@ -252,6 +261,22 @@ impl Program {
             Relation::Outside(outside) => Some(&self.outsides.get(usize::from(outside))?.record),
             Relation::Queue(_) | Relation::Dead(_) => None,
         }
+    }
+
+    /// The columns of this type in all tables.
+    pub(crate) fn table_columns(&self, detail: TypeDetail) -> impl Iterator<Item = TableColumn<'_>> {
+        let tables = self
+            .relations()
+            .filter(|relation| matches!(relation, Relation::Table { .. }));
+        let columns = tables.flat_map(|table| {
+            let declared = self.table_schema(table).into_iter().flat_map(|schema| &schema.columns);
+            declared.enumerate().map(move |(position, declared)| TableColumn {
+                table,
+                position,
+                declared,
+            })
+        });
+        columns.filter(move |column| column.declared.detail == detail)
     }
 
     /// Without its party: `orders`, `events`, `bank`.

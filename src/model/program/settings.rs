@@ -41,16 +41,9 @@ pub struct Settings {
     pub(crate) allowed_differences: Vec<AllowedDifference>,
     /// Service and place of each instruction that `random()` decides.
     pub(crate) chance_decisions: BTreeSet<(u16, Pc)>,
-    /// The names of the `unlogged` tables, each with the number of its database. They run as other tables do.
-    pub(crate) unlogged_tables: Vec<(u16, String)>,
     pub(crate) down_parts: Vec<SkippedDownPart>,
     pub(crate) left_out: Vec<LeftOutPart>,
     pub(crate) cut_numbers: Vec<CutNumber>,
-    pub(crate) json_columns: Vec<JsonColumn>,
-    /// The tables with a column of the type `uuid`, and its position.
-    pub(crate) uuid_columns: Vec<(Relation, usize)>,
-    /// By the number of the database; see [`super::id_series`].
-    pub(crate) id_series: Vec<u16>,
 }
 
 /// A literal or a formula that can have more decimal places than a value, and is not rounded.
@@ -62,15 +55,6 @@ pub(crate) struct CutNumber {
     pub is_literal: bool,
     /// `round` exists only there.
     pub is_in_sql: bool,
-}
-
-/// A column of the type `json` or `jsonb`. Its schema says only that it is a text.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct JsonColumn {
-    pub relation: Relation,
-    pub column: usize,
-    /// Of its declaration.
-    pub line: u32,
 }
 
 /// A place behind `allow differences in`. It raises no doubt; promises about it still count.

@@ -6,7 +6,7 @@ use crate::base::value::Value;
 use crate::engine::simulation::trace::{Event, EventKind, Party, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
 use crate::language::outline::{Block, Outline, Words};
-use crate::model::expression::normal_uuid;
+use crate::model::expression::{TypeDetail, normal_uuid};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::settings::{OtherRule, Settings};
 use crate::model::program::{
@@ -41,7 +41,7 @@ static RULES: [ClientRule; 18] = [
     },
     ClientRule {
         name: "uuid-placeholder",
-        applies: |design| !design.program.settings.uuid_columns.is_empty(),
+        applies: |design| design.program.table_columns(TypeDetail::Uuid).next().is_some(),
         test: RuleTest::Run(|_, _, trace| stores_other_text_as_uuid(trace)),
     },
     ClientRule {
@@ -249,8 +249,12 @@ fn statements(trace: &Trace) -> impl Iterator<Item = (&Service, u32, &StepOutcom
 }
 
 fn stores_other_text_as_uuid(trace: &Trace) -> bool {
-    trace.program.settings.uuid_columns.iter().any(|(table, column)| {
-        let mut values = trace.last.facts(*table).iter().map(|fact| &fact.row.values()[*column]);
+    trace.program.table_columns(TypeDetail::Uuid).any(|column| {
+        let mut values = trace
+            .last
+            .facts(column.table)
+            .iter()
+            .map(|fact| &fact.row.values()[column.position]);
         values.any(|value| matches!(value, Value::Text(text) if normal_uuid(text).is_none()))
     })
 }

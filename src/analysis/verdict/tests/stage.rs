@@ -173,6 +173,7 @@ fn program() -> Program {
             tables: vec![table("orders", &["id", "total"]), table("outbox", &["id", "sent"])],
             initial: Vec::new(),
             has_transaction_ids: false,
+            id_series: 0,
         }],
         brokers: vec![BrokerSchema::plain(Rc::from("rabbit"))],
         queues: vec![
@@ -201,6 +202,9 @@ fn table(name: &str, columns: &[&str]) -> TableSchema {
                 name: name.clone(),
                 kind: crate::model::expression::SqlType::Text,
                 not_null: false,
+                line: 1,
+                detail: crate::model::expression::TypeDetail::Plain,
+                stored_form: None,
                 enum_type: None,
                 default: ColumnDefault::Null,
             })
@@ -213,6 +217,8 @@ fn table(name: &str, columns: &[&str]) -> TableSchema {
             filter: None,
         }],
         checks: Vec::new(),
+        foreign_keys: Vec::new(),
+        is_unlogged: false,
     }
 }
 

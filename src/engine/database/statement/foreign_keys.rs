@@ -34,22 +34,22 @@ impl Executor<'_> {
         let versions =
             |columns: &[u16]| [&changed.before, &after].map(|row| row.as_ref().map(|row| values(row, columns)));
         let schema = self.schema;
-        for key in schema.foreign_keys() {
+        for (child_table, key) in schema.foreign_keys() {
             self.reader.meter.spend(SCAN_STEPS)?;
             if key.parent.table == changed.table
-                && let [Some(old), new] = versions(&self.parent_columns(&key))
+                && let [Some(old), new] = versions(&self.parent_columns(key))
                 && new.as_ref() != Some(&old)
                 && !old.contains(&Value::Null)
             {
-                self.follow_parent(&key, &old, new)?;
+                self.follow_parent(child_table, key, &old, new)?;
             }
-            if key.table == changed.table
+            if child_table == changed.table
                 && let [old, Some(new)] = versions(&key.columns)
                 && old.as_ref() != Some(&new)
                 && !new.contains(&Value::Null)
-                && !self.lock_parent(&key, &new)?
+                && !self.lock_parent(key, &new)?
             {
-                let (table, name) = (&self.table_schema(key.table)?.name, key.name);
+                let (table, name) = (&self.table_schema(child_table)?.name, &key.name);
                 let detail =
                     format!("insert or update on table \"{table}\" violates foreign key constraint \"{name}\"");
                 return Err(Failure::new(ErrorClass::Error, detail).into());
@@ -58,14 +58,14 @@ impl Executor<'_> {
         Ok(())
     }
 
-    fn parent_columns(&self, key: &ForeignKey<'_>) -> Vec<u16> {
+    fn parent_columns(&self, key: &ForeignKey) -> Vec<u16> {
         let parent = self.schema.tables.get(usize::from(key.parent.table));
         let unique = parent.and_then(|parent| parent.uniques.get(usize::from(key.parent.unique)));
         unique.map_or_else(Vec::new, |unique| unique.columns.clone())
     }
 
     /// Locks the parent row with these values. Returns false if the row is missing.
-    fn lock_parent(&mut self, key: &ForeignKey<'_>, values: &[Value]) -> Result<bool, Interruption> {
+    fn lock_parent(&mut self, key: &ForeignKey, values: &[Value]) -> Result<bool, Interruption> {
         let binary = |operator, left, right| Expr::Binary(operator, Box::new(left), Box::new(right));
         let columns = self.parent_columns(key).into_iter().zip(values);
         let equal = columns.map(|(column, value)| {
@@ -89,7 +89,8 @@ impl Executor<'_> {
     /// Applies the action of a foreign key to the rows that refer to `old`. `new` is `None` if the parent was deleted.
     fn follow_parent(
         &mut self,
-        key: &ForeignKey<'_>,
+        child_table: u16,
+        key: &ForeignKey,
         old: &[Value],
         new: Option<Vec<Value>>,
     ) -> Result<(), Interruption> {
@@ -100,7 +101,9 @@ impl Executor<'_> {
         };
         let new = match action {
             ReferentialAction::NoAction if self.lock_parent(key, old)? => return Ok(()),
-            ReferentialAction::NoAction | ReferentialAction::Restrict => return self.refuse_children(key, old),
+            ReferentialAction::NoAction | ReferentialAction::Restrict => {
+                return self.refuse_children(child_table, key, old);
+            }
             ReferentialAction::Cascade => new,
             ReferentialAction::SetNull => Some(vec![Value::Null; old.len()]),
         };
@@ -113,21 +116,21 @@ impl Executor<'_> {
         });
         let purpose = set
             .as_ref()
-            .map_or(LockPurpose::Delete, |set| self.purpose(key.table, set, None));
-        for identity in self.children(key, old)? {
-            let Some(child) = self.lock_child(key, identity, old, purpose)? else {
+            .map_or(LockPurpose::Delete, |set| self.purpose(child_table, set, None));
+        for identity in self.children(child_table, key, old)? {
+            let Some(child) = self.lock_child(child_table, key, identity, old, purpose)? else {
                 continue;
             };
-            if !self.database.sees_newest(self.session, key.table, identity) {
+            if !self.database.sees_newest(self.session, child_table, identity) {
                 return Err(serialization_failure("update").into());
             }
             let after = set
                 .as_ref()
-                .map(|set| self.updated(key.table, set, &child))
+                .map(|set| self.updated(child_table, set, &child))
                 .transpose()?;
-            self.change(key.table, identity, Some(&child), after)?;
+            self.change(child_table, identity, Some(&child), after)?;
             self.progress.cascaded = set.is_some().then_some(UncheckedRow {
-                table: key.table,
+                table: child_table,
                 identity,
                 before: Some(child),
             });
@@ -144,10 +147,10 @@ impl Executor<'_> {
         Ok(())
     }
 
-    fn refuse_children(&mut self, key: &ForeignKey<'_>, old: &[Value]) -> Result<(), Interruption> {
-        for identity in self.children(key, old)? {
-            if self.lock_child(key, identity, old, KEY_SHARE)?.is_some() {
-                let (parent, child) = (self.table_schema(key.parent.table)?, self.table_schema(key.table)?);
+    fn refuse_children(&mut self, child_table: u16, key: &ForeignKey, old: &[Value]) -> Result<(), Interruption> {
+        for identity in self.children(child_table, key, old)? {
+            if self.lock_child(child_table, key, identity, old, KEY_SHARE)?.is_some() {
+                let (parent, child) = (self.table_schema(key.parent.table)?, self.table_schema(child_table)?);
                 let detail = format!(
                     "update or delete on table \"{}\" violates foreign key constraint \"{}\" on table \"{}\"",
                     parent.name, key.name, child.name
@@ -159,9 +162,9 @@ impl Executor<'_> {
     }
 
     /// The newest rows that refer to a key, also those that the transaction's snapshot does not show.
-    fn children(&self, key: &ForeignKey<'_>, old: &[Value]) -> Result<Vec<u64>, Failure> {
+    fn children(&self, child_table: u16, key: &ForeignKey, old: &[Value]) -> Result<Vec<u64>, Failure> {
         let mut found = Vec::new();
-        let table = self.database.table(key.table);
+        let table = self.database.table(child_table);
         for (identity, row) in table.into_iter().flat_map(|table| table.rows(Some(self.session))) {
             self.reader.meter.read_row()?;
             if values(row, &key.columns) == old {
@@ -174,12 +177,13 @@ impl Executor<'_> {
     /// Locks a row, and returns it if it still refers to the key.
     fn lock_child(
         &mut self,
-        key: &ForeignKey<'_>,
+        child_table: u16,
+        key: &ForeignKey,
         identity: u64,
         old: &[Value],
         purpose: LockPurpose,
     ) -> Result<Option<Row>, Interruption> {
-        Ok(match self.lock_row(key.table, identity, purpose)? {
+        Ok(match self.lock_row(child_table, identity, purpose)? {
             LockedRow::Locked(row) if values(&row, &key.columns) == old => Some(row),
             _ => None,
         })

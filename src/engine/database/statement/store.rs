@@ -1,7 +1,7 @@
 //! Checks of stored values: types, ranges, `not null`, sequences.
 
 use crate::base::value::{Row, Value};
-use crate::model::expression::{ErrorClass, Expr, Failure, SqlType, cast, give_stored_form, type_name};
+use crate::model::expression::{ErrorClass, Expr, Failure, SqlType, cast, type_name};
 use crate::model::sql::{Column, TableSchema};
 use std::rc::Rc;
 
@@ -39,9 +39,7 @@ pub(super) fn assign(column: &Column, expr: &Expr, value: Value) -> Result<Value
 
 /// Makes the row, with each value in the form of its declared type, or fails with a not-null violation.
 pub(super) fn row(schema: &TableSchema, mut values: Vec<Value>) -> Result<Row, Failure> {
-    for check in &schema.checks {
-        give_stored_form(&check.condition, &mut values);
-    }
+    schema.give_stored_forms(&mut values);
 
     let missing = schema
         .columns

@@ -24,6 +24,9 @@ fn column(name: &str, kind: SqlType, not_null: bool, default: Default) -> Column
         name: name.into(),
         kind,
         not_null,
+        line: 1,
+        detail: crate::model::expression::TypeDetail::Plain,
+        stored_form: None,
         enum_type: None,
         default,
     }
@@ -45,6 +48,8 @@ fn table(name: &str, columns: Vec<Column>, uniques: Vec<(&str, Vec<u16>)>) -> Ta
             })
             .collect(),
         checks: Vec::new(),
+        foreign_keys: Vec::new(),
+        is_unlogged: false,
     }
 }
 
@@ -71,6 +76,7 @@ pub fn schema() -> DatabaseSchema {
         tables: vec![t, s],
         initial: Vec::new(),
         has_transaction_ids: false,
+        id_series: 0,
     }
 }
 

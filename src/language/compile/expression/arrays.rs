@@ -4,7 +4,7 @@ use super::super::types::Type;
 use super::{Compiler, Typed, typed};
 use crate::language::ast::Expression;
 use crate::language::diagnostics::Span;
-use crate::model::expression::{Expr, Function, FurtherFunction, SqlType};
+use crate::model::expression::{Expr, Function, SqlType};
 
 impl Compiler<'_> {
     /// `x::int[]`.
@@ -46,6 +46,6 @@ pub(super) fn concatenation(left: &Typed, right: &Typed) -> Option<Typed> {
         }
         _ => Expr::Call(Function::Array, vec![operand.expr.clone()]),
     };
-    let joined = FurtherFunction::JoinedArrays.call(vec![as_array(left), as_array(right)]);
+    let joined = Function::JoinedArrays.call(vec![as_array(left), as_array(right)]);
     Some(typed(joined, kind.clone()))
 }

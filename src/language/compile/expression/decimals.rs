@@ -8,7 +8,7 @@ use super::{Compiler, Typed, typed};
 use crate::base::value::Value;
 use crate::language::ast::{Expression, ExpressionKind, TypeDetail};
 use crate::language::diagnostics::Span;
-use crate::model::expression::{Expr, Function, FurtherFunction, Operator, PLACES, SqlType, constant_places};
+use crate::model::expression::{Expr, Function, Operator, PLACES, SqlType, constant_places};
 use crate::model::program::settings::CutNumber;
 use std::rc::Rc;
 
@@ -82,8 +82,8 @@ impl Compiler<'_> {
 
     fn places_of_call(&self, operands: &[Expression], compiled: &Expr) -> Option<u32> {
         let numbers = &self.symbols.decimals;
-        match (FurtherFunction::of(compiled), compiled) {
-            (Some((FurtherFunction::Rounded, [_, Expr::Literal(Value::Int(wanted))])), _) => {
+        match (compiled.as_call(), compiled) {
+            (Some((Function::Rounded, [_, Expr::Literal(Value::Int(wanted))])), _) => {
                 let wanted = u32::try_from(*wanted.max(&0)).unwrap_or(u32::MAX);
                 Some(numbers.take(operands.first()?).min(wanted))
             }
@@ -127,7 +127,7 @@ impl Compiler<'_> {
     pub(super) fn rounded_for_column(&self, written: &Expression, value: Expr, places: Option<i64>) -> Expr {
         match places {
             Some(places) if self.symbols.decimals.take(written) > PLACES => {
-                FurtherFunction::Rounded.call(vec![value, Expr::Literal(Value::Int(places))])
+                Function::Rounded.call(vec![value, Expr::Literal(Value::Int(places))])
             }
             _ => value,
         }
@@ -135,10 +135,7 @@ impl Compiler<'_> {
 }
 
 fn is_json_field(operand: &Expr) -> bool {
-    matches!(
-        FurtherFunction::of(operand),
-        Some((FurtherFunction::JsonText | FurtherFunction::JsonPart, _))
-    )
+    matches!(operand, Expr::Call(Function::JsonText | Function::JsonPart, _))
 }
 
 fn is_decimal_literal(operand: &Expr) -> bool {

@@ -4,7 +4,7 @@ use super::super::types::Type;
 use super::json::{self, are_json};
 use super::{Typed, typed};
 use crate::base::value::Value;
-use crate::model::expression::{Expr, FurtherFunction, normal_uuid};
+use crate::model::expression::{Expr, Function, normal_uuid};
 use crate::model::sql::Select;
 
 /// Prepares a value and those that it is compared with.
@@ -31,7 +31,7 @@ pub fn spell_alike(value: &mut Typed, others: &mut [Typed]) {
                 Expr::Literal(Value::text(normal))
             }
             literal @ Expr::Literal(_) => literal.clone(),
-            other => FurtherFunction::NormalUuid.call(vec![other.clone()]),
+            other => Function::NormalUuid.call(vec![other.clone()]),
         };
         *operand = typed(normal, Type::Uuid);
     }
@@ -53,7 +53,7 @@ pub fn membership(mut item: Typed, mut list: Typed) -> Typed {
         json::normalise(&mut item.expr);
         json::normalise(&mut list.expr);
     } else if item.kind == Type::Uuid {
-        list.expr = FurtherFunction::NormalUuids.call(vec![list.expr]);
+        list.expr = Function::NormalUuids.call(vec![list.expr]);
     } else {
         spell_alike(&mut item, &mut [listed]);
     }

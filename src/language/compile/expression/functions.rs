@@ -75,7 +75,7 @@ impl Compiler<'_> {
                 return self.argument_count(name, 1, arguments.len());
             }
             (Function::SplitPart, _) => return self.argument_count(name, 3, arguments.len()),
-            // These are compiled by their signature. One without it is an error, not a wrong value.
+            // These are compiled by their signature, or as an operator or a cast. Any other way is an error, not a wrong value.
             (
                 Function::Clock
                 | Function::Uuid
@@ -116,7 +116,21 @@ impl Compiler<'_> {
                 | Function::RowXmin
                 | Function::ToTimestamp
                 | Function::Notify
-                | Function::References(_),
+                | Function::JsonPart
+                | Function::JsonText
+                | Function::JsonObject
+                | Function::JsonMerge
+                | Function::OrderedUuid
+                | Function::Random
+                | Function::FieldOfEach
+                | Function::NestedJson
+                | Function::NormalJson
+                | Function::JsonSortKey
+                | Function::ArrayAsJson
+                | Function::JoinedArrays
+                | Function::NormalUuid
+                | Function::NormalUuids
+                | Function::Rounded,
                 _,
             ) => return self.report(name.span, Problem::NotInSql(format!("{}()", name.text))),
         };

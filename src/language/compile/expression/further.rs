@@ -5,11 +5,11 @@ use super::{Compiler, Names, Typed, json, typed};
 use crate::base::value::Value;
 use crate::language::ast::{Expression, ExpressionKind, Ident};
 use crate::language::diagnostics::Problem;
-use crate::model::expression::{Expr, Function, FurtherFunction, UUID_PREFIXES};
+use crate::model::expression::{Expr, Function, UUID_PREFIXES};
 
 #[derive(Clone, Copy)]
 enum FurtherCall {
-    JsonOperator(FurtherFunction),
+    JsonOperator(Function),
     JsonObject,
     Generated(GeneratedValue),
 }
@@ -22,8 +22,8 @@ enum GeneratedValue {
 }
 
 const CALLS: [(&str, FurtherCall); 9] = [
-    ("->", FurtherCall::JsonOperator(FurtherFunction::JsonPart)),
-    ("->>", FurtherCall::JsonOperator(FurtherFunction::JsonText)),
+    ("->", FurtherCall::JsonOperator(Function::JsonPart)),
+    ("->>", FurtherCall::JsonOperator(Function::JsonText)),
     ("jsonb_build_object", FurtherCall::JsonObject),
     ("json_build_object", FurtherCall::JsonObject),
     ("gen_random_uuid", FurtherCall::Generated(GeneratedValue::Uuid)),
@@ -67,7 +67,7 @@ impl Compiler<'_> {
                     .iter()
                     .map(|argument| json::field_value(self.any(argument)))
                     .collect();
-                typed(FurtherFunction::JsonObject.call(values), Type::Json)
+                typed(Function::JsonObject.call(values), Type::Json)
             }
             // A promise must give the same result each time it is asked.
             (FurtherCall::Generated(_), _) if matches!(self.names, Names::Promise(_)) => return None,
@@ -76,7 +76,7 @@ impl Compiler<'_> {
         })
     }
 
-    fn json_part(&mut self, function: FurtherFunction, document: &Expression, key: &Expression) -> Typed {
+    fn json_part(&mut self, function: Function, document: &Expression, key: &Expression) -> Typed {
         let document = self.wanted(document, &Type::Text);
         let Typed { expr, kind } = self.any(key);
         if !kind.fits(&Type::Text) && !kind.fits(&Type::Int) {
@@ -88,7 +88,7 @@ impl Compiler<'_> {
                 },
             );
         }
-        let result = if function == FurtherFunction::JsonPart {
+        let result = if function == Function::JsonPart {
             Type::Json
         } else {
             Type::Text
@@ -110,11 +110,11 @@ impl Compiler<'_> {
             GeneratedValue::Uuid => typed(new_id(version_4), Type::Text),
             GeneratedValue::OrderedUuid => match new_id(version_7) {
                 of_database @ Expr::Call(Function::Uuid, _) => {
-                    typed(FurtherFunction::OrderedUuid.call(vec![of_database]), Type::Text)
+                    typed(Function::OrderedUuid.call(vec![of_database]), Type::Text)
                 }
                 of_service => typed(of_service, Type::Text),
             },
-            GeneratedValue::Random => typed(FurtherFunction::Random.call(vec![new_id("random()")]), Type::Numeric),
+            GeneratedValue::Random => typed(Function::Random.call(vec![new_id("random()")]), Type::Numeric),
         }
     }
 
@@ -136,7 +136,7 @@ impl Compiler<'_> {
         if matches!(of_first.kind, Type::List(_)) {
             return None;
         }
-        let each = FurtherFunction::FieldOfEach.call(vec![rows.expr, Expr::Literal(Value::Text(field.text.clone()))]);
+        let each = Function::FieldOfEach.call(vec![rows.expr, Expr::Literal(Value::Text(field.text.clone()))]);
         Some(self.parameter(typed(each, Type::list(of_first.kind))))
     }
 }

@@ -3,7 +3,7 @@
 use super::super::types::Type;
 use super::{Typed, typed};
 use crate::base::value::Value;
-use crate::model::expression::{Expr, FurtherFunction, Operator, SqlType, is_json, looks_like_json};
+use crate::model::expression::{Expr, Function, Operator, SqlType, is_json, looks_like_json};
 
 impl Typed {
     /// True if it is read as JSON beside JSON. As in PostgreSQL, a variable takes the type of the other operand.
@@ -41,7 +41,7 @@ pub fn are_json(left: &Typed, right: &Typed) -> bool {
 /// `left || right`.
 pub fn concatenation(left: Typed, right: Typed) -> Typed {
     if are_json(&left, &right) {
-        return typed(FurtherFunction::JsonMerge.call(vec![left.expr, right.expr]), Type::Json);
+        return typed(Function::JsonMerge.call(vec![left.expr, right.expr]), Type::Json);
     }
     // A later round of type inference can find that one of them is JSON.
     let is_open = left.may_be_json() && right.may_be_json();
@@ -54,21 +54,21 @@ pub fn concatenation(left: Typed, right: Typed) -> Typed {
 
 /// Makes JSON an operand of `=`.
 pub fn normalise(value: &mut Expr) {
-    *value = FurtherFunction::NormalJson.call(vec![value.clone()]);
+    *value = Function::NormalJson.call(vec![value.clone()]);
 }
 
 /// Makes JSON an operand of `<` or `order by`.
 pub fn sort_key(value: Expr) -> Expr {
-    FurtherFunction::JsonSortKey.call(vec![value])
+    Function::JsonSortKey.call(vec![value])
 }
 
 /// A value in `jsonb_build_object`. JSON is nested, and a cast marks a text that stays a string. Of others the run guesses.
 pub fn field_value(value: Typed) -> Expr {
     match value.kind {
-        Type::Json => FurtherFunction::NestedJson.call(vec![value.expr]),
+        Type::Json => Function::NestedJson.call(vec![value.expr]),
         Type::Array(items) => {
             let kind = Expr::Cast(Box::new(Expr::Literal(Value::Null)), items);
-            FurtherFunction::NestedJson.call(vec![FurtherFunction::ArrayAsJson.call(vec![value.expr, kind])])
+            Function::NestedJson.call(vec![Function::ArrayAsJson.call(vec![value.expr, kind])])
         }
         Type::Text | Type::Uuid | Type::Label(_) => Expr::Cast(Box::new(value.expr), SqlType::Text),
         _ => value.expr,

@@ -8,7 +8,7 @@ use crate::base::limits;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, Ident};
 use crate::language::diagnostics::{Problem, Span, surely_meant};
-use crate::model::expression::{Expr, Function, FurtherFunction, Operator, SqlType};
+use crate::model::expression::{Expr, Function, Operator, SqlType};
 use crate::model::sql::{OrderBy, Window};
 
 impl Compiler<'_> {
@@ -46,7 +46,7 @@ impl Compiler<'_> {
     fn round_to_places(&mut self, number: &Expression, places: &Expression) -> Typed {
         let number = Expr::Cast(Box::new(self.argument(number, Kind::Numeric).expr), SqlType::Numeric);
         let places = self.wanted(places, &Type::Int);
-        typed(FurtherFunction::Rounded.call(vec![number, places]), Type::Numeric)
+        typed(Function::Rounded.call(vec![number, places]), Type::Numeric)
     }
 
     fn call_by_signature(&mut self, signature: &Signature, name: &Ident, arguments: &[Expression]) -> Typed {

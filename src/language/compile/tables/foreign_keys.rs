@@ -5,11 +5,14 @@ use super::super::types::Type;
 use crate::base::limits;
 use crate::language::ast::{ForeignKeySyntax, Ident};
 use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
-use crate::model::expression::{Expr, Function};
-use crate::model::sql::{Check, ParentKey, TableSchema, Unique};
+use crate::model::sql::{ForeignKey, ParentKey, TableSchema, Unique};
 
-/// The check that stands for a foreign key of the table with the index `own`.
-pub(super) fn foreign_key(key: &ForeignKeySyntax, own: usize, tables: &[TableSchema]) -> Result<Check, Diagnostic> {
+/// `own` is the index of the table that has the key.
+pub(super) fn foreign_key(
+    key: &ForeignKeySyntax,
+    own: usize,
+    tables: &[TableSchema],
+) -> Result<ForeignKey, Diagnostic> {
     let name = &key.parent.name;
     let fail = |problem| Err(Diagnostic::new(name.span, problem));
     let Some(table) = tables
@@ -47,7 +50,7 @@ pub(super) fn foreign_key(key: &ForeignKeySyntax, own: usize, tables: &[TableSch
     if columns.len() > levels_max as usize {
         return fail(Problem::ExpressionTooDeep { levels_max });
     }
-    let mut arguments = Vec::new();
+    let mut ordered = Vec::new();
     for (position, target) in wanted.iter().enumerate() {
         let column = columns[named.iter().position(|named| named == target).unwrap_or(position)];
         let kind = |table: &TableSchema, column: u16| Type::from(table.columns[usize::from(column)].kind);
@@ -58,7 +61,7 @@ pub(super) fn foreign_key(key: &ForeignKeySyntax, own: usize, tables: &[TableSch
                 found: found.name(),
             });
         }
-        arguments.push(Expr::Column { depth: 0, column });
+        ordered.push(column);
     }
     let parent = ParentKey {
         table: number(table),
@@ -66,9 +69,10 @@ pub(super) fn foreign_key(key: &ForeignKeySyntax, own: usize, tables: &[TableSch
         on_delete: key.on_delete,
         on_update: key.on_update,
     };
-    Ok(Check {
-        violation: key.name.clone(),
-        condition: Expr::Call(Function::References(parent), arguments),
+    Ok(ForeignKey {
+        name: key.name.clone(),
+        columns: ordered,
+        parent,
     })
 }
 

@@ -3,7 +3,7 @@
 use super::exact::Computed;
 use super::{array, first_field};
 use crate::base::value::Value;
-use crate::model::expression::{Expr, Failure, FurtherFunction};
+use crate::model::expression::{Failure, StoredForm};
 use std::rc::Rc;
 
 /// The usual spelling of a text that PostgreSQL reads as a uuid: it may have capitals, braces, and a hyphen behind any four digits.
@@ -42,17 +42,11 @@ pub(super) fn uuids(all: &Value) -> Result<Value, Failure> {
     })
 }
 
-/// Changes the values of a new row, if the condition of a check is a [`FurtherFunction::StoredAs`].
-pub(crate) fn give_stored_form(condition: &Expr, values: &mut [Value]) {
-    let Some((FurtherFunction::StoredAs, [form])) = FurtherFunction::of(condition) else {
-        return;
-    };
-    if let Some((_, [Expr::Column { column, .. }, further @ ..])) = FurtherFunction::of(form)
-        && let Some(value) = values.get_mut(usize::from(*column))
-    {
-        *value = match further {
-            [Expr::Literal(Value::Int(places))] => Computed::from(value.clone()).rounded(*places),
-            _ => uuid(value),
-        };
+impl StoredForm {
+    pub(crate) fn of(self, value: &Value) -> Value {
+        match self {
+            StoredForm::Rounded(places) => Computed::from(value.clone()).rounded(places),
+            StoredForm::Uuid => uuid(value),
+        }
     }
 }

@@ -36,6 +36,21 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
                 _ => Err(no_function("fresh", &values)),
             }
         }
+        Function::JsonPart
+        | Function::JsonText
+        | Function::JsonObject
+        | Function::JsonMerge
+        | Function::OrderedUuid
+        | Function::Random
+        | Function::FieldOfEach
+        | Function::NestedJson
+        | Function::NormalJson
+        | Function::JsonSortKey
+        | Function::ArrayAsJson
+        | Function::JoinedArrays
+        | Function::NormalUuid
+        | Function::NormalUuids
+        | Function::Rounded => super::typed_function::call(function, arguments, scope),
         other => super::sql_function::call(other, arguments, scope),
     }
 }

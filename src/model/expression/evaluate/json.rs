@@ -3,7 +3,7 @@
 use super::{arithmetic, array_items, error, type_name};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
-use crate::model::expression::{Expr, Failure, FurtherFunction, SqlType};
+use crate::model::expression::{Expr, Failure, Function, SqlType};
 use serde_json::Value as Json;
 
 /// `document -> key`.
@@ -56,8 +56,8 @@ pub(super) fn object(arguments: &[Expr], values: &[Value]) -> Result<Value, Fail
         if pair[0] == Value::Null {
             return Err(error("key must not be null"));
         }
-        let value = match (FurtherFunction::of(&exprs[1]), &pair[1]) {
-            (Some((FurtherFunction::NestedJson, _)), Value::Text(text)) if let Ok(json) = parsed(text) => json,
+        let value = match (exprs[1].as_call(), &pair[1]) {
+            (Some((Function::NestedJson, _)), Value::Text(text)) if let Ok(json) = parsed(text) => json,
             (_, Value::Text(text)) if matches!(exprs[1], Expr::Literal(_) | Expr::Cast(..)) => Json::from(&**text),
             (_, other) => converted(other),
         };

@@ -34,7 +34,6 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
             scope.spend(values.iter().map(length).product::<u64>() / 4)?;
         }
         Function::Notify => return notify(&values),
-        Function::References(_) => return Ok(Value::Bool(true)),
         Function::NullIf => return null_if(arguments, values),
         // Appending to null makes a new array, and null is an item.
         Function::ArrayAppend | Function::ArrayRemove => {}

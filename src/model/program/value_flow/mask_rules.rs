@@ -11,7 +11,7 @@
 use super::{Assignment, Decision, Holder, IdleCounters, Transfer, ValueFlow};
 use crate::base::sorting::Inserting;
 use crate::base::value::{Millis, Name, Value};
-use crate::model::expression::{Aggregate, Expr, Function, FurtherFunction};
+use crate::model::expression::{Aggregate, Expr, Function};
 use crate::model::program::{Dedupe, Instruction, Program, QueueSchema, Relation, Service, TriggerKind};
 use crate::model::sql::{self, Statement};
 use std::collections::BTreeSet;
@@ -68,8 +68,8 @@ impl ValueFlow {
     /// Notes what the rules need of an expression, whose operands have these sources.
     pub(super) fn note_use(&mut self, expr: &Expr, operands: &[Holder]) {
         self.literals.extend(literal_text(expr));
-        match FurtherFunction::of(expr) {
-            Some((FurtherFunction::Random, _)) => self.inspected.push(Holder::Generator),
+        match expr.as_call() {
+            Some((Function::Random, _)) => self.inspected.push(Holder::Generator),
             _ if looks_inside(expr) => self.inspected.extend_from_slice(operands),
             _ => {}
         }
@@ -195,13 +195,18 @@ fn literal_text(expr: &Expr) -> Option<Name> {
 
 /// False for an expression that only passes its operands on, or a named part of them.
 fn looks_inside(expr: &Expr) -> bool {
-    use Function::{Array, ArrayAppend, Coalesce, Concat, Fresh, References, ToArray};
-    match (FurtherFunction::of(expr), expr) {
-        (Some((FurtherFunction::JsonPart | FurtherFunction::JsonText, [_, key])), _) => literal_text(key).is_none(),
-        (None, Expr::Call(function, _)) => !matches!(
-            function,
-            Array | ArrayAppend | Coalesce | Concat | Fresh | References(_) | ToArray
-        ),
-        _ => false,
+    use Function::{
+        Array, ArrayAppend, ArrayAsJson, Coalesce, Concat, FieldOfEach, Fresh, JoinedArrays, JsonMerge, JsonObject,
+        JsonPart, JsonSortKey, JsonText, NestedJson, NormalJson, NormalUuid, NormalUuids, OrderedUuid, Rounded,
+        ToArray,
+    };
+    match expr.as_call() {
+        Some((JsonPart | JsonText, [_, key])) => literal_text(key).is_none(),
+        Some((Coalesce | Concat | FieldOfEach | Fresh | Rounded, _)) => false,
+        Some((Array | ArrayAppend | JoinedArrays | ToArray, _)) => false,
+        Some((ArrayAsJson | JsonMerge | JsonObject | JsonSortKey | NestedJson | NormalJson, _)) => false,
+        Some((NormalUuid | NormalUuids | OrderedUuid, _)) => false,
+        Some(_) => true,
+        None => false,
     }
 }

@@ -6,7 +6,6 @@ mod uuids;
 
 use super::{Assignment, Decision, Holder, Transfer, ValueFlow};
 use crate::base::value::{Name, Value};
-use crate::model::expression::FurtherFunction;
 use crate::model::expression::{Aggregate, Expr, Function, Operator};
 use crate::model::program::{AssignTarget, FollowStart, Instruction, Program, Relation, Request, TriggerKind};
 use crate::model::sql::{self, Insert, Items, Join, RowSource, Select, Statement};
@@ -130,6 +129,10 @@ impl<'p> Reader<'p> {
             self.conditions(&unique.filter);
         }
         self.conditions(schema.checks.iter().map(|check| &check.condition));
+        for key in &schema.foreign_keys {
+            let columns = key.columns.iter().map(|column| Holder::Column(relation, *column));
+            self.decide(columns.collect(), None, false);
+        }
         self.scopes.clear();
     }
 
@@ -525,12 +528,12 @@ impl<'p> Reader<'p> {
             Expr::Field(_, name) => Holder::Field(name.clone()),
             Expr::Call(Function::Now | Function::Clock, _) => Holder::Clock,
             Expr::Call(Function::Uuid, _) => Holder::Uuid,
-            Expr::Call(..) if let Some(further) = FurtherFunction::of(expr) => match further {
-                (FurtherFunction::OrderedUuid | FurtherFunction::Random, _) => Holder::Generator,
-                (FurtherFunction::FieldOfEach, [_, Expr::Literal(Value::Text(name))]) => Holder::Field(name.clone()),
-                _ => return inner,
-            },
-            Expr::Me | Expr::Call(Function::Fresh, _) => Holder::Generator,
+            Expr::Call(Function::FieldOfEach, arguments)
+                if let [_, Expr::Literal(Value::Text(name))] = &arguments[..] =>
+            {
+                Holder::Field(name.clone())
+            }
+            Expr::Me | Expr::Call(Function::Fresh | Function::OrderedUuid | Function::Random, _) => Holder::Generator,
             Expr::Call(function, _) if function.reads_transaction_ids() => Holder::Generator,
             Expr::Binary(sign @ (Equal | NotEqual | Less | LessOrEqual | Greater | GreaterOrEqual), left, right) => {
                 let threshold = match (&**left, &**right) {
@@ -559,9 +562,9 @@ impl<'p> Reader<'p> {
 }
 
 fn is_test(function: Function) -> bool {
-    use Function::{AdvisoryLock, ILike, Like, NullIf, References, StartsWith, VisibleInSnapshot};
+    use Function::{AdvisoryLock, ILike, Like, NullIf, StartsWith, VisibleInSnapshot};
     matches!(
         function,
-        Like | ILike | NullIf | StartsWith | VisibleInSnapshot | AdvisoryLock(_) | References(_)
+        Like | ILike | NullIf | StartsWith | VisibleInSnapshot | AdvisoryLock(_)
     )
 }

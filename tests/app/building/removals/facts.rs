@@ -7,6 +7,7 @@ use crashpoint::base::value::Value;
 use crashpoint::language::{outline, parse};
 use crashpoint::model::expression::{Expr, Function};
 use crashpoint::model::program::{AssignTarget, Destination, Instruction, Program, Relation, Request, Service};
+use crashpoint::model::sql::Column;
 use std::collections::BTreeSet;
 
 /// The keys of the services, tables, queues and outside parties.
@@ -110,17 +111,21 @@ fn declarations(program: &Program, gone: &[String]) -> Vec<String> {
         let Some(schema) = program.table_schema(relation) else {
             continue;
         };
-        schema.columns.iter().for_each(|column| add(format!("{column:?}")));
-        schema.uniques.iter().for_each(|unique| add(format!("{unique:?}")));
-        for check in &schema.checks {
-            match (&check.condition, relation) {
-                (Expr::Call(Function::References(parent), _), Relation::Table { database, .. }) => {
-                    let table = parent.table;
-                    if stays(&Relation::Table { database, table }) {
-                        add(format!("the foreign key {}", check.violation));
-                    }
+        for column in &schema.columns {
+            add(format!(
+                "{:?}",
+                Column {
+                    line: 0,
+                    ..column.clone()
                 }
-                _ => add(format!("{check:?}")),
+            ));
+        }
+        schema.uniques.iter().for_each(|unique| add(format!("{unique:?}")));
+        schema.checks.iter().for_each(|check| add(format!("{check:?}")));
+        for key in &schema.foreign_keys {
+            let table = key.parent.table;
+            if matches!(relation, Relation::Table { database, .. } if stays(&Relation::Table { database, table })) {
+                add(format!("the foreign key {}", key.name));
             }
         }
     }

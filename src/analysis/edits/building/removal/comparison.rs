@@ -7,10 +7,9 @@ use super::extent::{Extent, Obstacle};
 use super::remainder::Remainder;
 use super::service_code::ServiceCode;
 use crate::base::value::Name;
-use crate::model::expression::{Expr, Function};
 use crate::model::program::part::Part;
 use crate::model::program::{Exhausted, Promise, PromiseKind, QueueRules, Relation, RowSet, Scenario};
-use crate::model::sql::TableSchema;
+use crate::model::sql::{ForeignKey, TableSchema};
 
 /// All that the text says about a table, queue or outside party.
 #[derive(PartialEq)]
@@ -92,6 +91,10 @@ impl<'p> Remainder<'p> {
             topics: Vec::new(),
             allowances: allowances.map(|allowed| allowed.column.as_deref()).collect(),
         };
+        // A removal moves the lines below it.
+        for column in declaration.schema.iter_mut().flat_map(|schema| &mut schema.columns) {
+            column.line = 0;
+        }
         if let (Relation::Table { database, table }, Some(schema)) = (relation, &mut declaration.schema) {
             self.renumber_foreign_keys(database, schema);
             let inserts = program.databases[usize::from(database)].initial.iter();
@@ -115,10 +118,7 @@ impl<'p> Remainder<'p> {
             let table = *table;
             self.has(Relation::Table { database, table })
         };
-        schema.checks.retain_mut(|check| {
-            let Expr::Call(Function::References(parent), _) = &mut check.condition else {
-                return true;
-            };
+        schema.foreign_keys.retain_mut(|ForeignKey { parent, .. }| {
             let has_parent = stays(&parent.table);
             parent.table = (0..parent.table).filter(stays).count() as u16;
             has_parent

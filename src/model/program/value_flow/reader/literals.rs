@@ -3,7 +3,7 @@
 use super::super::Holder;
 use super::Reader;
 use crate::base::value::Value;
-use crate::model::expression::{Expr, FurtherFunction};
+use crate::model::expression::{Expr, Function};
 
 impl Reader<'_> {
     /// `None` for an expression that is read as usual.
@@ -11,9 +11,9 @@ impl Reader<'_> {
         if let Expr::Literal(value) = expr {
             return Some(vec![Holder::Literal(value.clone())]);
         }
-        match FurtherFunction::of(expr)? {
-            (FurtherFunction::JsonPart | FurtherFunction::JsonText, [_, key]) => Some(vec![self.json_field(key)?]),
-            (FurtherFunction::JsonObject, arguments) => {
+        match expr.as_call()? {
+            (Function::JsonPart | Function::JsonText, [_, key]) => Some(vec![self.json_field(key)?]),
+            (Function::JsonObject, arguments) => {
                 for pair in arguments.chunks_exact(2) {
                     self.assign(self.json_field(&pair[0])?, &pair[1]);
                 }

@@ -3,7 +3,7 @@
 use super::super::Holder;
 use super::Reader;
 use crate::base::value::{Name, Value};
-use crate::model::expression::{Expr, Function, FurtherFunction, Operator};
+use crate::model::expression::{Expr, Function, Operator};
 
 /// The name of the field that stands for the first one of a row, whatever its own name is.
 const FIRST_FIELD: &str = "";
@@ -16,9 +16,9 @@ impl Reader<'_> {
 
     /// Returns the holders whose values are in that of an expression. `None` where the usual rules hold.
     pub(super) fn origins_of(&mut self, expr: &Expr) -> Option<Vec<Holder>> {
-        use FurtherFunction::{FieldOfEach, JsonObject, JsonPart, JsonText};
+        use Function::{FieldOfEach, JsonObject, JsonPart, JsonText};
         use Operator::{Add, Concatenate, Divide, Equal, Modulo, Multiply, Subtract};
-        Some(match (expr, FurtherFunction::of(expr)) {
+        Some(match (expr, expr.as_call()) {
             (Expr::Literal(Value::Null), _) => Vec::new(),
             (Expr::Literal(value), _) => vec![Holder::Literal(value.clone())],
             (Expr::Field(rows, name), _) => self.fields_in(rows, name),
@@ -69,7 +69,7 @@ impl Reader<'_> {
 
     /// With `where id = :order` the program says that the variable holds a value of that column.
     fn equate(&mut self, column: &Expr, value: &Expr) {
-        let column = FurtherFunction::written_operand(column);
+        let column = column.written_operand();
         if !matches!(self.unwrapped(column), Expr::Column { .. }) {
             return;
         }

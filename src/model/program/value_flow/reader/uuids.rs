@@ -3,7 +3,7 @@
 use super::super::Holder;
 use super::Reader;
 use crate::base::value::{Name, Value};
-use crate::model::expression::{Expr, Function, FurtherFunction, Operator, UUID_PREFIXES};
+use crate::model::expression::{Expr, Function, Operator, UUID_PREFIXES};
 use crate::model::program::{Relation, Request, TriggerKind};
 
 impl Reader<'_> {
@@ -40,9 +40,9 @@ impl Reader<'_> {
 
     /// Returns the holders that give a value its place in an order. `None` where the usual rules hold.
     pub(super) fn sources_of_order(&mut self, expr: &Expr) -> Option<Vec<Holder>> {
-        use FurtherFunction::{FieldOfEach, JsonObject, JsonPart, JsonText};
+        use Function::{FieldOfEach, JsonObject, JsonPart, JsonText};
         let [version_4, _] = UUID_PREFIXES;
-        Some(match (expr, FurtherFunction::of(expr)) {
+        Some(match (expr, expr.as_call()) {
             (Expr::Call(Function::Fresh, prefix), _) if *prefix == [Expr::Literal(Value::text(version_4))] => {
                 vec![Holder::Uuid]
             }
