@@ -33,8 +33,8 @@ mod ways_to_fail;
 
 pub(crate) use comparison::{Change, Comparison, Difference, EditedEnd, compare_edited};
 pub(crate) use crash_harm::CrashHarm;
-pub(crate) use crash_sweep::{CheckOptions, EventLimit, RunFaults};
-pub use crash_sweep::{CrashSweep, SweptPoint, kept_in_sweeps};
+pub use crash_sweep::{CheckOptions, CrashSweep, SweptPoint, kept_in_sweeps};
+pub(crate) use crash_sweep::{EventLimit, RunFaults};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use design_check::Unfinished;
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};

@@ -97,11 +97,6 @@ pub fn why(finding: &Finding, scenario: &Scenario, trace: &Trace) -> Explanation
     Explainer::new(scenario, trace).why(finding)
 }
 
-/// As [`Explainer::why_healthy`]. Without the promises it knows an item only by the id of its message.
-pub fn why_healthy(trace: &Trace) -> Explanation {
-    healthy::explain(&TraceQuery::new(trace, &Journeys::with_promises(&[], trace)))
-}
-
 /// Explains one run. Its findings share the journeys and the runs with fewer faults.
 pub struct Explainer<'a> {
     scenario: &'a Scenario,

@@ -1,8 +1,10 @@
 //! The five verdicts: broken, not hit, nothing promised, unknown, healthy. Each rule with a scenario of its own.
 
 use crate::support;
-use crashpoint::analysis::search::{CrashSweep, FaultFilter, Search, SearchAnswer, SearchQuery};
+use crate::support::whole_sweep;
+use crashpoint::analysis::search::{FaultFilter, Search, SearchAnswer, SearchQuery};
 use crashpoint::analysis::verdict::{Assessment, Verdict, assess, unmet_expectation};
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
@@ -232,7 +234,7 @@ fn a_refused_insert_is_no_protection_if_the_work_goes_on() {
              crash after Worker.insert-paid.1 restart 1s\npromise one d.paid for each b.jobs matching effect.id = cause.id\n"
         ));
         let trace = run(&scenario.program, &support::faults(&scenario), EVENTS_MAX);
-        let explanation = crashpoint::analysis::verdict::Explainer::new(&scenario, &trace).why_healthy();
+        let explanation = Explainer::new(&scenario, &trace).why_healthy();
         explanation.conclusion(&scenario.program, Language::En)
     };
     assert!(why("").contains("The duplicate was skipped"), "{}", why(""));
@@ -311,7 +313,7 @@ fn a_crash_sweep_leaves_out_crashes_and_pauses_and_keeps_other_faults() {
     let sweep = |faults: &str| {
         let scenario = support::read(&hotel(&[faults, TELLS, CONFIRMS]));
         let faults = support::faults(&scenario);
-        let sweep = CrashSweep::of(&Rc::new(scenario), &faults, EVENTS_MAX);
+        let sweep = whole_sweep(&Rc::new(scenario), &faults, EVENTS_MAX);
         (sweep.holding(), sweep.without)
     };
     // Lost between the insert and the call; a crash after the call has nothing to lose.

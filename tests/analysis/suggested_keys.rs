@@ -2,7 +2,7 @@
 
 use crate::support;
 use crate::texts::{command, replaced};
-use crashpoint::analysis::verdict::suggestions;
+use crashpoint::analysis::suggest::suggestions;
 
 const REFUND: &str = include_str!("../fixtures/building/join-on-amount.crash");
 const TWO_SERIALS: &str = include_str!("../fixtures/building/wrong-field.crash");

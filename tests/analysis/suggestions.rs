@@ -1,8 +1,10 @@
 //! Suggested promises: without their promises, the presets get suggestions that give the same verdict at every crash point.
 
+use crate::support::whole_sweep;
 use crate::support::{self, sample};
-use crashpoint::analysis::search::CrashSweep;
-use crashpoint::analysis::verdict::{Verdict, broken_without_fault, suggestions};
+use crashpoint::analysis::suggest::broken_without_fault;
+use crashpoint::analysis::suggest::suggestions;
+use crashpoint::analysis::verdict::Verdict;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::EVENTS_MAX;
 use crashpoint::language;
@@ -30,7 +32,7 @@ fn without_promises(text: &str) -> String {
 
 fn verdicts(scenario: Scenario) -> Vec<(String, Verdict)> {
     let faults = support::faults(&scenario);
-    let sweep = CrashSweep::of(&Rc::new(scenario), &faults, EVENTS_MAX);
+    let sweep = whole_sweep(&Rc::new(scenario), &faults, EVENTS_MAX);
     let points = sweep.points.iter();
     let mut all = vec![("without a crash".to_owned(), sweep.without)];
     all.extend(points.map(|swept| (swept.point.to_string(), swept.verdict.expect("a verdict"))));

@@ -65,6 +65,8 @@ mod step_moves;
 #[path = "../support/storages.rs"]
 mod storages;
 mod strips;
+#[path = "../support/sweeps.rs"]
+mod sweeps;
 mod switches;
 #[path = "../support/systems.rs"]
 mod systems;

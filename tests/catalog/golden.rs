@@ -3,7 +3,7 @@
 //! `UPDATE_GOLDEN=1 cargo test --test main --test determinism -- golden:: committed_hash --include-ignored` writes them. Review the diff before committing it.
 
 use crate::support;
-use crashpoint::analysis::search::CrashSweep;
+use crate::support::whole_sweep;
 use crashpoint::analysis::verdict;
 use crashpoint::app::picker::patterns::PATTERNS;
 use crashpoint::base::texts::Language;
@@ -32,7 +32,7 @@ fn sweeps() {
         let design = Design::of(&scenario);
         let first = designs.iter().find(|(_, known)| *known == design);
         let first = first.map_or(id, |(first, _)| *first);
-        for swept in CrashSweep::of(&scenario, &support::faults(&scenario), EVENTS_MAX).points {
+        for swept in whole_sweep(&scenario, &support::faults(&scenario), EVENTS_MAX).points {
             report.add(&swept.point, swept.verdict.expect("a verdict"));
         }
         let counts: Vec<String> = report

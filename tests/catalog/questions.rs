@@ -1,7 +1,7 @@
 //! The short answers of the question pages fit the presets that they name.
 
 use crate::support;
-use crashpoint::analysis::search::CrashSweep;
+use crate::support::whole_sweep;
 use crashpoint::analysis::verdict::{Verdict, assess};
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios::{self, Preset};
@@ -46,7 +46,7 @@ fn worst_verdict(id: &str) -> Verdict {
     if !written.is_healthy() {
         return written;
     }
-    let sweep = CrashSweep::of(&Rc::new(scenario), &faults, EVENTS_MAX);
+    let sweep = whole_sweep(&Rc::new(scenario), &faults, EVENTS_MAX);
     sweep.worst_point().and_then(|worst| worst.verdict).unwrap_or(written)
 }
 

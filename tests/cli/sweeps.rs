@@ -1,7 +1,8 @@
 //! Sweeps and searches: the strip of crash points, and the same result on any number of threads.
 
 use super::{File, crashpoint, json, out};
-use crashpoint::analysis::search::{CrashSweep, FaultFilter, Search, SearchQuery, TriedSet};
+use crate::support::whole_sweep;
+use crashpoint::analysis::search::{FaultFilter, Search, SearchQuery, TriedSet};
 use crashpoint::base::texts::Language;
 use crashpoint::export::json::SearchReport;
 use std::rc::Rc;
@@ -108,7 +109,7 @@ fn a_sweep_in_parts_has_the_results_of_a_whole_one() {
             .map(|point| format!("{} {}", point["point"], point["verdict"]).replace('"', ""))
             .collect()
     };
-    let whole = CrashSweep::of(&scenario, &[], 10_000).points.into_iter();
+    let whole = whole_sweep(&scenario, &[], 10_000).points.into_iter();
     let whole: Vec<String> = whole
         .map(|swept| format!("{} {}", swept.point, swept.verdict.expect("tried").name()))
         .collect();

@@ -1,7 +1,7 @@
 //! The diagram of a design is read back as the same design.
 
 use crate::support::sample;
-use crashpoint::analysis::search::CrashSweep;
+use crate::support::whole_sweep;
 use crashpoint::analysis::verdict::Verdict;
 use crashpoint::engine::simulation::EVENTS_MAX;
 use crashpoint::export::mermaid;
@@ -11,7 +11,7 @@ use crashpoint::model::program::Scenario;
 use std::rc::Rc;
 
 fn verdicts(scenario: Scenario) -> Vec<Option<Verdict>> {
-    let sweep = CrashSweep::of(&Rc::new(scenario), &[], EVENTS_MAX);
+    let sweep = whole_sweep(&Rc::new(scenario), &[], EVENTS_MAX);
     sweep.points.iter().map(|swept| swept.verdict).collect()
 }
 

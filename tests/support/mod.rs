@@ -4,8 +4,10 @@
 mod golden;
 pub mod random;
 pub mod sample;
+mod sweeps;
 
 pub use golden::golden;
+pub use sweeps::whole_sweep;
 
 use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;

@@ -1,7 +1,8 @@
 //! Fixtures and presets as texts, and what the library and the program say about them.
 
 use crate::support;
-use crashpoint::analysis::verdict::{Assessment, Explainer, assess};
+use crashpoint::analysis::verdict::{Assessment, assess};
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{Trace, run};

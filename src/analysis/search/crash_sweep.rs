@@ -32,25 +32,25 @@ pub fn kept_in_sweeps(faults: &[Fault]) -> Vec<Fault> {
 
 /// The runs of a check.
 #[derive(Clone, Debug)]
-pub(crate) struct CheckOptions {
+pub struct CheckOptions {
     /// The faults of every run.
-    pub standing: Vec<Fault>,
+    pub(crate) standing: Vec<Fault>,
     /// Faults of one extra run, in place of the standing ones.
-    pub extra_run: Option<Vec<Fault>>,
+    pub(crate) extra_run: Option<Vec<Fault>>,
     /// Kinds of the faults that are added, and their largest number in one run.
-    pub filters: Vec<FaultFilter>,
-    pub faults_max: usize,
-    pub tolerance: Tolerance,
+    pub(crate) filters: Vec<FaultFilter>,
+    pub(crate) faults_max: usize,
+    pub(crate) tolerance: Tolerance,
     /// Limit of events in a run with an added fault, from the events of the run without it.
-    pub events_max: EventLimit,
+    pub(crate) events_max: EventLimit,
     /// Adds faults only at these places.
-    pub among: Option<Rc<BTreeSet<FaultLocation>>>,
+    pub(crate) among: Option<Rc<BTreeSet<FaultLocation>>>,
     /// Time until a crashed process restarts, if it is not the usual one.
-    pub restart: Option<Millis>,
+    pub(crate) restart: Option<Millis>,
     /// Compares the end of each run with that of the run without a crash.
-    pub compares: bool,
+    pub(crate) compares: bool,
     /// Tries only a `sample` of the places of a long run.
-    pub sampling: Option<Sampling>,
+    pub(crate) sampling: Option<Sampling>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -217,7 +217,7 @@ pub struct SweptPoint {
 
 impl CrashSweep {
     /// Makes the runs without an added fault, for at most `events_max` events. [`CrashSweep::advance`] makes the others.
-    pub(crate) fn start(scenario: &Rc<Scenario>, options: &CheckOptions, events_max: u32) -> CrashSweep {
+    pub fn start(scenario: &Rc<Scenario>, options: &CheckOptions, events_max: u32) -> CrashSweep {
         let (standing, mut tally) = (&options.standing, RunTally::default());
         let mut judged = |faults: &[Fault], world: &World, ended, name: RunFaults| {
             let other_runs = OtherRuns::default();

@@ -4,7 +4,8 @@
 
 use crate::support::sample;
 use crashpoint::analysis::journey::Journeys;
-use crashpoint::analysis::verdict::{self, Explainer, Finding, FindingDetails};
+use crashpoint::analysis::verdict::{self, Finding, FindingDetails};
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
 use crashpoint::engine::simulation::{FaultFilter, Trace, run};

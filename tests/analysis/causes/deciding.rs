@@ -1,7 +1,8 @@
 //! The deciding read: each text in `tests/fixtures/causes` states its model-labelled cause, and the explanation that names it.
 
 use super::judged;
-use crashpoint::analysis::verdict::{self, Explainer};
+use crashpoint::analysis::verdict::{self};
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use std::path::Path;
 

@@ -1,7 +1,8 @@
 //! Real code has statements that decide nothing, such as an audit log or a counter. No cause may blame one.
 
 use crate::support;
-use crashpoint::analysis::verdict::{Explainer, judge};
+use crashpoint::analysis::verdict::judge;
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::run;
 

@@ -2,14 +2,15 @@
 
 use super::judged;
 use crashpoint::analysis::verdict;
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 
 /// The explanation of the worst finding, or why the run is healthy.
 fn cause(text: &str) -> String {
     let (scenario, trace, findings) = judged(text);
     let why = match findings.first() {
-        Some(finding) => verdict::why(finding, &scenario, &trace),
-        None => verdict::why_healthy(&trace),
+        Some(finding) => Explainer::new(&scenario, &trace).why(finding),
+        None => Explainer::new(&scenario, &trace).why_healthy(),
     };
     why.conclusion(&scenario.program, Language::En)
 }

@@ -1,7 +1,8 @@
 //! Explanations name the model-labelled cause of each failure (`causes.txt`).
 
 use super::{deciding, judged};
-use crashpoint::analysis::{describe, verdict};
+use crashpoint::analysis::describe;
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use std::path::Path;
@@ -66,10 +67,8 @@ struct Explained {
 fn explain(cause: &Cause) -> Result<Explained, String> {
     let (scenario, trace, findings) = judged(&text(cause.id));
     let why = match findings.iter().find(|finding| finding.kind.name() == cause.kind) {
-        Some(finding) => verdict::why(finding, &scenario, &trace),
-        None if cause.kind == "healthy" && findings.is_empty() => {
-            verdict::Explainer::new(&scenario, &trace).why_healthy()
-        }
+        Some(finding) => Explainer::new(&scenario, &trace).why(finding),
+        None if cause.kind == "healthy" && findings.is_empty() => Explainer::new(&scenario, &trace).why_healthy(),
         None => {
             let kinds: Vec<_> = findings.iter().map(|finding| finding.kind.name()).collect();
             return Err(format!("not {}, but {kinds:?}", cause.kind));

@@ -1,7 +1,8 @@
 //! Runs in which a similar, but wrong or weaker explanation is close at hand.
 
 use super::judged;
-use crashpoint::analysis::verdict::{Explainer, broken_points};
+use crashpoint::analysis::verdict::broken_points;
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 
 /// Checks the explanation of the worst finding, or why the run is healthy.

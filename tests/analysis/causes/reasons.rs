@@ -1,7 +1,9 @@
 //! Explanations of findings: the cause in the design and its signature, in small scenarios.
 
 use super::judged;
-use crashpoint::analysis::verdict::{self, Explanation, Finding};
+use crashpoint::analysis::verdict::Finding;
+use crashpoint::analysis::why::Explainer;
+use crashpoint::analysis::why::Explanation;
 use crashpoint::base::texts::Language;
 use crashpoint::base::value::Value;
 use crashpoint::engine::simulation::Trace;
@@ -19,7 +21,7 @@ struct Explained {
 fn explained(text: &str) -> Explained {
     let (scenario, trace, findings) = judged(text);
     let finding = findings.into_iter().next().unwrap_or_else(|| panic!("healthy: {text}"));
-    let why = verdict::why(&finding, &scenario, &trace);
+    let why = Explainer::new(&scenario, &trace).why(&finding);
     Explained {
         conclusion: why.conclusion(&scenario.program, Language::En),
         signature: why.signature(&finding, &scenario, Language::En),
@@ -417,7 +419,9 @@ expect duplicate
 ";
     let (scenario, trace, findings) = judged(text);
     for finding in &findings {
-        let conclusion = verdict::why(finding, &scenario, &trace).conclusion(&scenario.program, Language::En);
+        let conclusion = Explainer::new(&scenario, &trace)
+            .why(finding)
+            .conclusion(&scenario.program, Language::En);
         assert!(!conclusion.is_empty(), "{finding:?}");
     }
 }
@@ -476,7 +480,7 @@ expect blocked 'm1'
 ";
     let (scenario, trace, findings) = judged(text);
     let explain = |finding: &Finding| {
-        let why = verdict::why(finding, &scenario, &trace);
+        let why = Explainer::new(&scenario, &trace).why(finding);
         (
             finding.kind.name(),
             why.signature(finding, &scenario, Language::En),
@@ -645,7 +649,7 @@ expect blocked
     let conclusions: Vec<(String, String)> = findings
         .iter()
         .map(|finding| {
-            let why = verdict::why(finding, &scenario, &trace);
+            let why = Explainer::new(&scenario, &trace).why(finding);
             (
                 finding.subject.key.to_string(),
                 why.conclusion(&scenario.program, Language::En),

@@ -2,7 +2,8 @@
 
 use crate::support;
 use crate::texts::*;
-use crashpoint::analysis::verdict::{self, Explainer};
+use crashpoint::analysis::verdict::{self};
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 
 #[test]

@@ -1,9 +1,10 @@
 //! Offers for a broken design, and the check that judges them.
 
+use crate::support::whole_sweep;
 use crashpoint::analysis::edits::{Caveat, LineChange, Offer, OfferKind, OfferSearch, RULES, RepairSearch};
 use crashpoint::analysis::load;
 use crashpoint::analysis::search::{
-    CheckLimits, CheckState, Circumstance, CrashSweep, DesignCheck, FaultFilter, Search, SearchQuery,
+    CheckLimits, CheckState, Circumstance, DesignCheck, FaultFilter, Search, SearchQuery,
 };
 use crashpoint::analysis::verdict::{self, Verdict};
 use crashpoint::base::texts::{self, Language};
@@ -91,7 +92,7 @@ fn searched(text: &str) -> (Vec<Offer>, String) {
 
 fn assert_true(original: &str, offer: &Offer) {
     let (scenario, faults) = read(&offer.text);
-    let (holding, points) = CrashSweep::of(&scenario, &faults, EVENTS_MAX).holding();
+    let (holding, points) = whole_sweep(&scenario, &faults, EVENTS_MAX).holding();
     assert_eq!(
         (offer.after.holding, offer.after.points),
         (holding, points),

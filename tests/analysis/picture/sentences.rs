@@ -3,6 +3,7 @@
 use super::Run;
 use crashpoint::analysis::journey::ItemId;
 use crashpoint::analysis::story::{Decisive, breaches};
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 
 fn opening(id: &str, language: Language) -> String {
@@ -96,7 +97,7 @@ fn caption_cause_and_slider_have_one_word_for_a_lease() {
         let events = (0..).take(trace.events.len());
         let captions = String::from_iter(events.map(|event| story.sentence(event).to_string()));
         let found = crashpoint::analysis::verdict::assess(&scenario, &[], &trace.last, trace.ended);
-        let cause = crashpoint::analysis::verdict::why(&found.findings[0], &scenario, &trace);
+        let cause = Explainer::new(&scenario, &trace).why(&found.findings[0]);
         let cause = cause.conclusion(&scenario.program, Language::En);
         let slider = crashpoint::analysis::bound::numbers(&text, &scenario)[0].label(Language::En);
         for said in [captions, cause, slider.to_lowercase()] {

@@ -10,7 +10,8 @@ mod selects;
 mod suggested;
 use crate::support;
 
-use crashpoint::analysis::verdict::{Assessment, assess, suggestions};
+use crashpoint::analysis::suggest::suggestions;
+use crashpoint::analysis::verdict::{Assessment, assess};
 use crashpoint::base::texts::Language;
 use crashpoint::model::program::Scenario;
 

@@ -1,7 +1,8 @@
 //! Gaps in promises: a run is not healthy if a fault can do damage there.
 
 use super::judged;
-use crashpoint::analysis::verdict::{Verdict, assess, suggestions};
+use crashpoint::analysis::suggest::suggestions;
+use crashpoint::analysis::verdict::{Verdict, assess};
 use crashpoint::base::texts::Language;
 use crashpoint::model::program::Fault;
 

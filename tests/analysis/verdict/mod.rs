@@ -5,8 +5,9 @@ mod gaps;
 mod kinds;
 
 use crate::support::sample;
-use crashpoint::analysis::search::CrashSweep;
+use crate::support::whole_sweep;
 use crashpoint::analysis::verdict::{self, Finding};
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::{self, EVENTS_MAX, FaultFilter, Trace};
 use crashpoint::export::json::{RunReport, SweepReport};
@@ -90,7 +91,7 @@ fn every_finding_of_every_sweep_has_a_sentence_and_a_causal_chain() {
     for preset in sample::presets() {
         let (scenario, trace, findings) = judged(preset.text);
         for finding in &findings {
-            let why = verdict::why(finding, &scenario, &trace);
+            let why = Explainer::new(&scenario, &trace).why(finding);
             assert!(
                 finding.facts.iter().all(|fact| why.events.contains(fact)),
                 "{}",
@@ -175,7 +176,7 @@ fn the_run_report_has_its_documented_shape() {
 fn the_sweep_report_counts_verdicts() {
     let (scenario, _, _) = judged(STUCK);
     let mut report = SweepReport::new(&scenario);
-    for swept in CrashSweep::of(&Rc::new(scenario), &[], EVENTS_MAX).points {
+    for swept in whole_sweep(&Rc::new(scenario), &[], EVENTS_MAX).points {
         report.add(&swept.point, swept.verdict.expect("a verdict"));
     }
     let json = serde_json::to_string(&report).expect("a report is JSON");

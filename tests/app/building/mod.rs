@@ -11,7 +11,6 @@ mod renamings;
 pub mod repairs;
 
 use super::*;
-use crashpoint::analysis::search::CrashSweep;
 use crashpoint::analysis::verdict::judge;
 use crashpoint::app::picker::patterns::PATTERNS;
 use crashpoint::app::saved::SavedMessage;

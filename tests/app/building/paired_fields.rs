@@ -1,6 +1,7 @@
 //! A new consumer reads the field into which the key of its item flows. The expected texts are model-labelled.
 
 use super::*;
+use crate::sweeps::whole_sweep;
 
 const TWO_SERIALS: &str = include_str!("../../fixtures/building/wrong-field.crash");
 const CAPITAL_ID: &str = include_str!("../../fixtures/building/capital-id.crash");
@@ -26,7 +27,7 @@ fn a_consumer_reads_the_order_and_not_the_number_of_its_outbox_row() {
         assert_has_lines(&model, "for each shop.orders matching effect.order_id = cause.id\n");
 
         let scenario = Rc::new(parse(&model.session.text).expect("a valid text"));
-        let mut points = CrashSweep::of(&scenario, &[], EVENTS_MAX).points;
+        let mut points = whole_sweep(&scenario, &[], EVENTS_MAX).points;
         points.retain(|swept| &*swept.point.step.service == "Shop");
         assert!(!points.is_empty());
         assert!(points.iter().all(|swept| swept.verdict == Some(Verdict::Healthy)));

@@ -3,6 +3,7 @@
 use super::*;
 use crate::random::Random;
 use crate::random_user::setting;
+use crate::sweeps::whole_sweep;
 use crashpoint::app::switches::view::TrayContent;
 
 const STEPS_MAX: u64 = 8;
@@ -217,7 +218,7 @@ fn steps_and_verdicts(text: &str) -> Vec<String> {
             .to_owned(),
     );
     if run(&scenario.program, &[], EVENTS_MAX).events.len() <= SWEPT_EVENTS_MAX {
-        let points = CrashSweep::of(&scenario, &[], EVENTS_MAX).points;
+        let points = whole_sweep(&scenario, &[], EVENTS_MAX).points;
         found.extend(
             points
                 .iter()

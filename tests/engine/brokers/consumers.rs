@@ -1,9 +1,10 @@
 //! Batches, handlers side by side and partial success together: public reports, all faults, explanations, editor and switches.
 
+use crate::support::whole_sweep;
 use crate::support::{self, kinds, read};
 use crashpoint::analysis::journey::Journeys;
-use crashpoint::analysis::search::CrashSweep;
 use crashpoint::analysis::story::Story;
+use crashpoint::analysis::why::Explainer;
 use crashpoint::analysis::{bound, edits, verdict};
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
@@ -55,7 +56,9 @@ pub fn calls_of(text: &str) -> String {
 pub fn why(text: &str) -> String {
     let (scenario, trace) = (read(text), support::run_text(text));
     let findings = verdict::judge(&scenario, &trace.last);
-    verdict::why(&findings[0], &scenario, &trace).conclusion(&scenario.program, Language::En)
+    Explainer::new(&scenario, &trace)
+        .why(&findings[0])
+        .conclusion(&scenario.program, Language::En)
 }
 
 fn preset(id: &str) -> &'static str {
@@ -99,7 +102,7 @@ fn reports_without_their_detours_have_the_same_results() {
 fn the_repaired_presets_hold_at_every_crash_point() {
     for id in ["B1-ok", "B2-ok", "B3-ok", "B4-ok"] {
         let scenario = Rc::new(read(preset(id)));
-        let sweep = CrashSweep::of(&scenario, &support::faults(&scenario), EVENTS_MAX);
+        let sweep = whole_sweep(&scenario, &support::faults(&scenario), EVENTS_MAX);
         let (holding, all) = sweep.holding();
         assert!(all > 3 && holding == all, "{id}: {holding} of {all}");
     }

@@ -1,8 +1,8 @@
 //! The faults `deliver again` and `reorder`.
 
 use super::queues::{count, fixture, why};
+use crate::support::whole_sweep;
 use crate::support::{kinds, read, run_text};
-use crashpoint::analysis::search::CrashSweep;
 use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, run, sweep};
@@ -145,7 +145,7 @@ fn the_designs_that_hold_do_so_at_every_crash_point() {
         let id = format!("Q{number}-ok");
         let scenario = read(scenarios::find(&id).expect("a preset").text);
         let faults = crate::support::faults(&scenario);
-        let (holding, all) = CrashSweep::of(&Rc::new(scenario), &faults, EVENTS_MAX).holding();
+        let (holding, all) = whole_sweep(&Rc::new(scenario), &faults, EVENTS_MAX).holding();
         assert!(holding == all && all > 0, "{id}: {holding} of {all}");
     }
 }

@@ -1,8 +1,9 @@
 //! Kafka and its clients: offsets, rebalances, retention, transactions, send buffer and retries.
 
+use crate::support::whole_sweep;
 use crate::support::{self, kinds, read, run_text, traced};
-use crashpoint::analysis::search::CrashSweep;
 use crashpoint::analysis::verdict;
+use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::EVENTS_MAX;
@@ -35,7 +36,7 @@ fn preset(id: &str) -> &'static str {
 fn explanation(text: &str) -> String {
     let (scenario, trace) = (read(text), run_text(text));
     let findings = verdict::judge(&scenario, &trace.last);
-    let explanation = verdict::why(findings.first().expect("a finding"), &scenario, &trace);
+    let explanation = Explainer::new(&scenario, &trace).why(findings.first().expect("a finding"));
     explanation.conclusion(&scenario.program, Language::En)
 }
 
@@ -109,7 +110,7 @@ fn the_repaired_designs_hold_at_every_crash_point() {
     for text in [preset("K1-ok"), preset("K2-ok"), preset("K3-ok"), preset("K4-ok"), &r01] {
         let scenario = read(text);
         let (id, faults) = (scenario.id.clone(), support::faults(&scenario));
-        let sweep = CrashSweep::of(&Rc::new(scenario), &faults, EVENTS_MAX);
+        let sweep = whole_sweep(&Rc::new(scenario), &faults, EVENTS_MAX);
         let worst = sweep.worst_point().and_then(|worst| worst.verdict);
         assert!(worst.is_none_or(|verdict| verdict.is_healthy()), "{id}: {worst:?}");
     }

@@ -1,6 +1,7 @@
 //! Full queues, delivery limits, broker transactions, locks and receipt handles, as the products have them.
 
 use crate::support::{kinds, read, run_text, traced};
+use crashpoint::analysis::why::Explainer;
 use crashpoint::analysis::{describe, verdict};
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::Trace;
@@ -20,7 +21,9 @@ pub(super) fn count(trace: &Trace, words: &str) -> usize {
 pub(super) fn why(text: &str) -> String {
     let (scenario, trace) = (read(text), run_text(text));
     let findings = verdict::judge(&scenario, &trace.last);
-    verdict::why(&findings[0], &scenario, &trace).conclusion(&scenario.program, Language::En)
+    Explainer::new(&scenario, &trace)
+        .why(&findings[0])
+        .conclusion(&scenario.program, Language::En)
 }
 
 /// Numbers of the messages that a queue has at the end.
