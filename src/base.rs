@@ -28,6 +28,5 @@ pub(crate) mod sentences;
 pub(crate) mod short_names;
 pub mod sorting;
 pub mod texts;
-mod unseen;
 pub mod value;
 pub mod xml;

@@ -61,9 +61,9 @@ mod repetition;
 mod sentence;
 mod signature;
 mod spanned;
-mod stored_names;
 mod strikes;
 pub(super) mod subject;
+mod subject_names;
 
 pub(super) mod undisturbed;
 
@@ -125,7 +125,7 @@ pub struct Finding {
 }
 
 /// The row, message or outside call that a finding is about.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct Subject {
     pub relation: Relation,
     /// The key to display. Of several key columns only those in which the rows differ, as a row. Null if the finding is about the whole
@@ -139,7 +139,25 @@ pub struct Subject {
     pub row: Option<Row>,
     /// The event that created it; `None` for initial rows and for leftovers.
     pub made: Option<EventId>,
+    /// The item that stands for its key, if that is generated. A finding is put into words without its run.
+    item: Option<uuid_names::ItemName>,
+    /// The items of the generated uuids in its row.
+    uuid_names: uuid_names::UuidNames,
 }
+
+/// The names do not count: another run can number the same items differently.
+impl PartialEq for Subject {
+    fn eq(&self, other: &Subject) -> bool {
+        self.relation == other.relation
+            && self.key == other.key
+            && self.keys == other.keys
+            && self.name == other.name
+            && self.row == other.row
+            && self.made == other.made
+    }
+}
+
+impl Eq for Subject {}
 
 impl Finding {
     /// Returns true if the value is in the key of the subject, or is the key of a promised sequence.

@@ -1,6 +1,5 @@
 //! Values of cells, variables and message fields.
 
-use super::unseen::Unseen;
 use std::fmt;
 use std::rc::Rc;
 
@@ -95,7 +94,6 @@ pub struct Row(Rc<RowData>);
 struct RowData {
     names: Rc<[Name]>,
     values: Box<[Value]>,
-    remark: Unseen<Option<Row>>,
 }
 
 impl Row {
@@ -105,21 +103,7 @@ impl Row {
         Row(Rc::new(RowData {
             names,
             values: values.into_boxed_slice(),
-            remark: Unseen(None),
         }))
-    }
-
-    /// An equal row that carries further data for the crate's own use.
-    pub(crate) fn with_remark(&self, remark: Row) -> Row {
-        Row(Rc::new(RowData {
-            names: self.0.names.clone(),
-            values: self.0.values.clone(),
-            remark: Unseen(Some(remark)),
-        }))
-    }
-
-    pub(crate) fn remark(&self) -> Option<&Row> {
-        self.0.remark.0.as_ref()
     }
 
     pub fn get(&self, name: &str) -> Option<&Value> {

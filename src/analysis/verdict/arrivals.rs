@@ -71,7 +71,7 @@ pub(super) fn name_subjects(scenario: &Scenario, world: &World, mut subjects: Ve
     let names = uuid_names(&scenario.program, &scenario.promises, world);
     for subject in subjects {
         let item = item_of(scenario, &names, subject);
-        subject.store_names(&scenario.program, item, &names);
+        subject.store_names(item, &names);
     }
 }
 

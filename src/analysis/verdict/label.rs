@@ -37,11 +37,11 @@ pub(crate) fn item_name(subject: &Subject, scenario: &Scenario, language: Langua
 
 /// As [`named`], with the name of its item in place of a generated key.
 fn readable(subject: &Subject, key: &Value, program: &Program, language: Language) -> String {
-    if let Some(item) = subject.item(program) {
+    if let Some(item) = &subject.item {
         return item.of_entry_in(subject.relation, program, language);
     }
     let name = named(subject, key, program, language);
-    subject.uuid_names(program).in_sentence(&name, program, language)
+    subject.uuid_names.in_sentence(&name, program, language)
 }
 
 impl ItemName {

@@ -26,7 +26,7 @@ pub fn sentence(finding: &Finding, scenario: &Scenario, language: Language) -> S
         };
         describe::with_capitals(&writer.finding(finding))
     });
-    let names = finding.uuid_names(&scenario.program);
+    let names = finding.uuid_names();
     with_short_uuids(&names.in_sentence(&sentence, &scenario.program, language))
 }
 

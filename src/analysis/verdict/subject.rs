@@ -2,6 +2,7 @@
 
 use super::evidence::Evidence;
 use super::items::SetItem;
+use super::uuid_names::UuidNames;
 use super::{CheckContext, Subject};
 pub(in crate::analysis) use crate::analysis::describe::message_key;
 use crate::base::value::{Name, Row, Value};
@@ -32,6 +33,8 @@ impl CheckContext<'_> {
             name: None,
             row: Some(row.clone()),
             made: None,
+            item: None,
+            uuid_names: UuidNames::default(),
         }
     }
 
@@ -167,6 +170,8 @@ pub(super) fn whole(relation: Relation) -> Subject {
         name: None,
         row: None,
         made: None,
+        item: None,
+        uuid_names: UuidNames::default(),
     }
 }
 

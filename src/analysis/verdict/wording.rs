@@ -317,7 +317,7 @@ impl Note {
 impl OutdatedRow {
     fn sentence(&self, scenario: &Scenario, language: Language) -> String {
         let line = &scenario.promises.get(self.promise).map_or(0, |promise| promise.line);
-        let names = self.subject.uuid_names(&scenario.program);
+        let names = &self.subject.uuid_names;
         let key = &names.in_sentence(&quoted(&self.subject.shown_key()), &scenario.program, language);
         let place = &scenario.program.relation_name(self.subject.relation);
         let happened = match self.changed.is_empty() {
