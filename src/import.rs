@@ -141,34 +141,10 @@ pub struct ImportGuess {
     pub party: String,
 }
 
-/// Only `BrokenWithoutCrash`, `Sql` and `Row` occur. The others remain for code that names them: the [`Table`] has their place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GuessKind {
-    HookRepeated,
-    AwaitsHook,
-    ToldAgain,
-    OnlyReads,
-    NotStored,
-    TakenAsWrite,
-    UndrawnOutside,
-    Role(PartyRole),
-    ArrowLeftOut,
-    NoteLeftOut,
-    BranchLeftOut,
-    RunsInAnyBranch,
-    KnowsRepeats,
-    Layer,
-    OutboxUnread,
     /// The run without a crash breaks a promise or has no end.
     BrokenWithoutCrash,
-    Table,
-    Assumed(QuestionKind, AnswerKind),
-    AnsweredFirst,
-    SameTransaction,
-    HalfMessage,
-    StaysPrepared,
-    PaidByUser,
-    Unconnected,
     /// A note on a script or a log; `party` is what it is about.
     Sql(SqlNote),
     /// A row of the table that is not confirmed; `party` is its subject and meaning.

@@ -53,7 +53,7 @@ impl ImportGuess {
         match self.kind {
             GuessKind::Sql(note) => note.text(&self.party, language),
             GuessKind::BrokenWithoutCrash => texts::guess_broken_without_crash(language, &self.party),
-            _ => texts::guess_row(language, &self.party),
+            GuessKind::Row => texts::guess_row(language, &self.party),
         }
     }
 }

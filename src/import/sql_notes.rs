@@ -11,9 +11,6 @@ pub(super) const SHOWN_MAX: usize = 120;
 /// Notes that are repeated as comments of the scenario.
 const COMMENTS_MAX: usize = 60;
 
-/// Begins the subject that marks a [`SqlNote::NotSimulated`] as a Down part; its last line follows. The released enum cannot gain a variant.
-const DOWN_PART: &str = "Down part, to line ";
-
 /// A statement or a part of it that is left out has the reason as its error.
 pub(super) type Applied<T = ()> = Result<T, SqlNote>;
 
@@ -21,6 +18,8 @@ pub(super) type Applied<T = ()> = Result<T, SqlNote>;
 pub enum SqlNote {
     /// A statement or a clause that is not simulated.
     NotSimulated,
+    /// The Down part of a migration. The subject is its last line.
+    DownPart,
     /// A function or a trigger.
     Routine,
     /// A statement about a table, column, index or constraint that the script has not made.
@@ -67,9 +66,7 @@ pub enum SqlNote {
 impl SqlNote {
     pub(super) fn text(self, subject: &str, language: Language) -> String {
         let text = match self {
-            SqlNote::NotSimulated if let Some(last) = subject.strip_prefix(DOWN_PART) => {
-                return texts::sql_down_part(language, &last);
-            }
+            SqlNote::DownPart => texts::sql_down_part,
             SqlNote::NotSimulated => texts::sql_not_simulated,
             SqlNote::Routine => texts::sql_routine,
             SqlNote::UnknownName => texts::sql_unknown_name,
@@ -139,7 +136,7 @@ impl SqlNotes {
     }
 
     pub fn add_down_part(&mut self, first_line: u32, last_line: u32) {
-        self.add(first_line, SqlNote::NotSimulated, &format!("{DOWN_PART}{last_line}"));
+        self.add(first_line, SqlNote::DownPart, &last_line.to_string());
     }
 
     pub fn has(&self, note: SqlNote) -> bool {

@@ -394,8 +394,5 @@ impl Problem {
     }
 }
 
-/// The construct of a [`Mistake::NoSqlClause`] that has a sentence of its own.
+/// The construct of a [`Problem::NotInSql`] for a column with a formula.
 pub(crate) const COMPUTED_COLUMN: &str = "generated always as (…) stored";
-
-/// The construct of a [`Mistake::Routine`] that is no function and no trigger.
-pub(crate) const DO_BLOCK: &str = "do $$ … $$";

@@ -73,6 +73,8 @@ pub enum Mistake {
     },
     /// A clause or statement without a counterpart.
     NoSqlClause(String),
+    /// `generated always as (…) stored`.
+    ComputedColumn,
     /// JSON is stored as a text.
     NoJson(String),
     /// A whole line in another form.
@@ -83,6 +85,8 @@ pub enum Mistake {
         found: String,
         wanted: String,
     },
+    /// Tables in the SQL of another database, which this word shows.
+    OtherDialect(String),
     NotSimulated(String),
     /// Something that is not simulated, and the nearest thing that is.
     Nearest {
@@ -96,6 +100,11 @@ pub enum Mistake {
         product: &'static str,
     },
     OtherDatabase(String),
+    /// A table of another database than that of its statement.
+    ForeignTable {
+        database: String,
+        table: String,
+    },
     /// A broker without a product file, and a rule that resembles it.
     OtherBroker {
         found: String,
@@ -106,27 +115,11 @@ pub enum Mistake {
     Retry(String),
     /// A trigger, function or procedure of the database. Leaving it out would change the design.
     Routine(String),
+    /// `do $$ … $$`, for the same reason.
+    DoBlock,
 }
 
-/// The value of `wanted` that marks a [`Mistake::NotPostgres`] as an error about a whole script. The released enum cannot gain a variant.
-const IMPORT: &str = "crashpoint import";
-
 impl Mistake {
-    /// Tables in the SQL of another database, which this word shows.
-    pub(crate) fn other_dialect(found: String) -> Mistake {
-        let wanted = IMPORT.to_owned();
-        Mistake::NotPostgres { found, wanted }
-    }
-
-    /// A table of another database than that of its statement. The dot tells it from the name of a product.
-    pub(crate) fn foreign_table(database: &str, table: &str) -> Mistake {
-        Mistake::OtherDatabase(format!("{database}.{table}"))
-    }
-
-    pub(crate) fn is_other_dialect(&self) -> bool {
-        matches!(self, Mistake::NotPostgres { wanted, .. } if wanted == IMPORT)
-    }
-
     pub fn text(&self, language: Language) -> String {
         use Mistake::*;
         match self {
@@ -164,25 +157,21 @@ impl Mistake {
             Index(name) => texts::mistake_index(language, name),
             NeedsStep { step, time } => texts::mistake_needs_step(language, step, time),
             NoSqlFor { construct, wanted } => texts::mistake_no_sql_for(language, construct, wanted),
-            NoSqlClause(construct) if construct == super::COMPUTED_COLUMN => {
-                texts::mistake_computed_column(language).into()
-            }
+            ComputedColumn => texts::mistake_computed_column(language).into(),
             NoSqlClause(construct) => texts::mistake_no_sql_clause(language, construct),
-            Routine(construct) if construct == super::DO_BLOCK => texts::mistake_do_block(language, construct),
+            DoBlock => texts::mistake_do_block(language, &"do $$ … $$"),
             Routine(construct) => texts::mistake_routine(language, construct),
             NoJson(construct) => texts::mistake_no_json(language, construct),
             Form(form) => texts::mistake_form(language, form),
             OtherNotation => texts::mistake_other_notation(language).into(),
-            NotPostgres { found, .. } if self.is_other_dialect() => texts::mistake_other_dialect(language, found),
+            OtherDialect(found) => texts::mistake_other_dialect(language, found),
             NotPostgres { found, wanted } => texts::mistake_not_postgres(language, found, wanted),
             NotSimulated(found) => texts::mistake_not_simulated(language, found),
             NearestWithoutProduct { found, wanted, product } => {
                 texts::mistake_nearest_without_product(language, found, product, wanted)
             }
             Nearest { found, wanted } => texts::mistake_nearest(language, found, wanted),
-            OtherDatabase(found) if let Some((database, table)) = found.split_once('.') => {
-                texts::mistake_foreign_table(language, &database, &table)
-            }
+            ForeignTable { database, table } => texts::mistake_foreign_table(language, database, table),
             OtherDatabase(found) => texts::mistake_other_database(language, found),
             OtherBroker { found, wanted } => super::other_brokers::advice(found, wanted, language),
             IgnoredError(found) => texts::mistake_ignored_error(language, found),

@@ -7,7 +7,7 @@ use super::triggers::{Trigger, WRITING};
 use super::usage::Usage;
 use super::words::{calls, has, head, left_out, name, name_at, names_behind, names_within};
 use crate::language::compile::is_function;
-use crate::language::diagnostics::{DO_BLOCK, Diagnostic, Mistake, Problem};
+use crate::language::diagnostics::{Diagnostic, Mistake, Problem};
 use crate::language::lexer::Token;
 use crate::language::lines::{ObjectKind, ScriptObject, SourceLine};
 use crate::model::program::settings::{LeftOutPart, Omission};
@@ -215,7 +215,7 @@ fn error(object: &ScriptObject<'_>) -> Diagnostic {
         wanted: wanted.to_owned(),
     };
     let problem = match object.kind {
-        ObjectKind::Block => Problem::Mistake(Mistake::Routine(DO_BLOCK.to_owned())),
+        ObjectKind::Block => Problem::Mistake(Mistake::DoBlock),
         ObjectKind::Routine | ObjectKind::Trigger | ObjectKind::Rule => Problem::Mistake(Mistake::Routine(construct)),
         ObjectKind::Comment => Problem::OpenText('\''),
         ObjectKind::Policy => Problem::Mistake(instead("… where CONDITION")),

@@ -128,8 +128,10 @@ impl Symbols {
                 match (everywhere.filter_map(has).next(), service) {
                     (Some((database, _)), Some(service)) => Err(self.not_on(service, name, database)),
                     (Some((database, _)), None) => {
-                        let mistake =
-                            Mistake::foreign_table(&self.databases[usize::from(database)].name, &name.name.text);
+                        let mistake = Mistake::ForeignTable {
+                            database: self.databases[usize::from(database)].name.to_string(),
+                            table: name.name.text.to_string(),
+                        };
                         Err(Diagnostic::new(name.span(), Problem::Mistake(mistake)))
                     }
                     (None, _) => Err(self.unknown_table(databases, name, owner)),

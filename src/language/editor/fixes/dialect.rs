@@ -51,7 +51,8 @@ fn foreign_word(lines: &[TextLine<'_>]) -> Option<(Span, String)> {
 /// Replaces the errors of a script in another dialect by one, and leaves out the uses of a routine.
 pub fn condensed(source: &LinedText<'_>, diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
     let line_of = |error: &Diagnostic| (error.line as usize).saturating_sub(1);
-    let is_routine = |error: &Diagnostic| matches!(error.problem, Problem::Mistake(Mistake::Routine(_)));
+    let is_routine =
+        |error: &Diagnostic| matches!(error.problem, Problem::Mistake(Mistake::Routine(_) | Mistake::DoBlock));
     let name = |error: &Diagnostic| {
         let tokens = &source.lines.get(line_of(error))?.tokens;
         Some(tokens.windows(2).find(|two| two[1].is_symbol("("))?[0].text)
@@ -66,7 +67,7 @@ pub fn condensed(source: &LinedText<'_>, diagnostics: Vec<Diagnostic>) -> Vec<Di
         let lines = script(source, line).unwrap_or_default();
         let tokens = source.lines.get(line).map_or(&[][..], |line| &line.tokens);
         if let Some((span, found)) = foreign_word(&source.lines[lines.clone()]) {
-            kept.push(Diagnostic::new(span, Problem::Mistake(Mistake::other_dialect(found))));
+            kept.push(Diagnostic::new(span, Problem::Mistake(Mistake::OtherDialect(found))));
             foreign.push(lines);
         } else if is_routine(&error) || !tokens.iter().any(|token| routines.contains(&token.text)) {
             kept.push(error);
@@ -78,7 +79,7 @@ pub fn condensed(source: &LinedText<'_>, diagnostics: Vec<Diagnostic>) -> Vec<Di
 /// For the error of a script in another dialect: the bytes of that script.
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) fn foreign_tables(text: &str, error: &Diagnostic) -> Option<Range<usize>> {
-    if !matches!(&error.problem, Problem::Mistake(mistake) if mistake.is_other_dialect()) {
+    if !matches!(error.problem, Problem::Mistake(Mistake::OtherDialect(_))) {
         return None;
     }
     let source = LinedText::new(text);

@@ -38,7 +38,11 @@ fn unsupported(context: &ErrorContext<'_, '_>, construct: &str) -> Option<Correc
     let left_out = |range: Range<usize>| {
         let removed = context.source.slice(range.clone()).trim().to_owned();
         let fix: Fix = replace(range, "", FixAction::Remove(removed));
-        Some(Correction::known(Mistake::NoSqlClause(construct.to_owned()), [fix]))
+        let mistake = match construct {
+            COMPUTED_COLUMN => Mistake::ComputedColumn,
+            _ => Mistake::NoSqlClause(construct.to_owned()),
+        };
+        Some(Correction::known(mistake, [fix]))
     };
     if construct == COMPUTED_COLUMN || among(&key, CLAUSES) || among(&key, ENTRIES) {
         return left_out(clause(context, among(&key, ENTRIES))?);
