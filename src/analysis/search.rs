@@ -19,6 +19,7 @@ mod crash_sweep;
 pub(crate) mod deciding_defaults;
 mod design_check;
 mod doubt;
+mod doubt_kind;
 mod event_limit;
 mod invalid_json;
 mod kept_checks;
@@ -40,6 +41,7 @@ pub(crate) use design_check::Unfinished;
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
 pub(crate) use design_check::{CrashOutcomes, DesignResult, causes, database_assumptions, probe_faults};
 pub(crate) use doubt::Doubt;
+pub use doubt_kind::DoubtKind;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use event_limit::SweepObstacle;
 pub(crate) use event_limit::events_in_sweep;

@@ -3,7 +3,7 @@
 use super::address::{PageAddress, fragment};
 use super::faults;
 use super::terminal::{WARNING, painted};
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, DesignResult, Doubt, Unfinished};
+use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, DesignResult, Doubt, DoubtKind, Unfinished};
 use crate::analysis::suggest::DoubtAnswers;
 use crate::base::texts::Language;
 use crate::model::program::Scenario;
@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// A doubt in JSON. Unlike a [`Doubt`] of the analysis it has one language, and a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DoubtReport {
-    pub kind: &'static str,
+    pub kind: DoubtKind,
     pub subject: String,
     pub line: u32,
     pub message: String,
@@ -80,7 +80,11 @@ impl DoubtReport {
             .allow
             .iter()
             .map(|line| format!("If that is intended, add `{line}`."));
-        let place = if self.kind == "difference" { "" } else { " to that run" };
+        let place = if self.kind == DoubtKind::Difference {
+            ""
+        } else {
+            " to that run"
+        };
         let forbid = self
             .forbid
             .iter()

@@ -6,7 +6,9 @@ use super::source::ScenarioArgument;
 use super::terminal::{ADDED, REMOVED, STRONG, painted, print_note};
 use super::{CliError, faults, output, progress, status};
 use crate::analysis::edits::{DiffLine, LineChange, Offer, OfferSearch};
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, KeptChecks, PointCount, spelling_notes};
+use crate::analysis::search::{
+    CheckLimits, CheckOptions, DesignCheck, DoubtKind, KeptChecks, PointCount, spelling_notes,
+};
 use crate::analysis::verdict::{Verdict, assess};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::texts::Language;
@@ -173,7 +175,7 @@ fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search:
             "A repair needs a promise. Add one first; `crashpoint run` suggests some."
         )?;
     }
-    if search.offers().is_empty() && result.doubts.iter().any(|doubt| doubt.kind == "long-restart") {
+    if search.offers().is_empty() && result.doubts.iter().any(|doubt| doubt.kind == DoubtKind::LongRestart) {
         writeln!(
             out,
             "`crashpoint repair 'LINK'` with the link of that run also tries limits that outlast the restart."

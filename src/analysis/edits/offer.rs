@@ -13,7 +13,7 @@ use super::design::candidate::Candidate;
 use super::design::settings::ChangedSetting;
 use super::design::side_effects::SlowLock;
 use super::table::{EditTrait, edit_named, joined_names};
-use crate::analysis::search::{Assumption, CrashOutcomes, Doubt, PointCount};
+use crate::analysis::search::{Assumption, CrashOutcomes, Doubt, DoubtKind, PointCount};
 use crate::analysis::translated::capitalised;
 use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
@@ -366,7 +366,7 @@ impl Offer {
                     .map(|party| texts::offer_relayed_call(language, party)),
             )
             .chain(self.doubts.iter().map(|doubt| match doubt.kind {
-                "difference" => texts::offer_difference(language, &doubt.sentence(language)),
+                DoubtKind::Difference => texts::offer_difference(language, &doubt.sentence(language)),
                 _ => doubt.sentence(language).to_owned(),
             }))
             .collect()

@@ -21,7 +21,7 @@ pub struct Doubt {
 impl Doubt {
     pub(super) fn of(doubt: &search::Doubt) -> Doubt {
         Doubt {
-            kind: doubt.kind,
+            kind: doubt.kind.name(),
             line: doubt.line,
             message: doubt.sentence(LANGUAGE).to_owned(),
             text: doubt.text.clone(),

@@ -4,6 +4,7 @@
 
 use super::comparison::{Change, Difference};
 use super::copy_source::CopySource;
+use super::doubt_kind::DoubtKind;
 use crate::analysis::describe;
 use crate::analysis::translated::Translated;
 use crate::analysis::verdict::label::quoted;
@@ -19,8 +20,7 @@ pub(super) const LONG_RESTART: i64 = 600_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Doubt {
-    /// Name in JSON and in baselines.
-    pub kind: &'static str,
+    pub kind: DoubtKind,
     /// The relations, columns, promise or name that it is about. With the kind it identifies a doubt whose lines have moved.
     pub subject: String,
     pub line: u32,
@@ -88,7 +88,7 @@ pub(super) enum Harm<'a> {
 
 impl Doubt {
     pub(super) fn at_line(
-        kind: &'static str,
+        kind: DoubtKind,
         line: u32,
         subject: &str,
         sentence: impl FnMut(Language) -> String,
@@ -136,7 +136,7 @@ impl Doubt {
             }
         };
         Doubt {
-            kind: case.name(),
+            kind: case.kind(),
             breach: match harm {
                 Harm::Breach(finding) => Some(finding.kind),
                 Harm::Differences(_) | Harm::Endless => None,
@@ -199,21 +199,21 @@ impl Doubt {
 }
 
 impl Case {
-    fn name(&self) -> &'static str {
+    fn kind(&self) -> DoubtKind {
         match self {
-            Case::AsWritten => "difference",
-            Case::Timing => "timing",
-            Case::SecondItem | Case::CloseItems => "second-item",
-            Case::LongRestart(_) => "long-restart",
-            Case::SlowStep { .. } => "slow-step",
-            Case::SecondCopy(_) => "second-copy",
-            Case::Refusal => "refusal",
-            Case::LostReply => "lost-reply",
-            Case::LostRequest => "lost-request",
-            Case::CrashDuringCall => "crash-during-call",
-            Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) | Case::PartitionOrder(_) => "order",
-            Case::Product { .. } => "product",
-            Case::WithoutFaults => "without-faults",
+            Case::AsWritten => DoubtKind::Difference,
+            Case::Timing => DoubtKind::Timing,
+            Case::SecondItem | Case::CloseItems => DoubtKind::SecondItem,
+            Case::LongRestart(_) => DoubtKind::LongRestart,
+            Case::SlowStep { .. } => DoubtKind::SlowStep,
+            Case::SecondCopy(_) => DoubtKind::SecondCopy,
+            Case::Refusal => DoubtKind::Refusal,
+            Case::LostReply => DoubtKind::LostReply,
+            Case::LostRequest => DoubtKind::LostRequest,
+            Case::CrashDuringCall => DoubtKind::CrashDuringCall,
+            Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) | Case::PartitionOrder(_) => DoubtKind::Order,
+            Case::Product { .. } => DoubtKind::Product,
+            Case::WithoutFaults => DoubtKind::WithoutFaults,
         }
     }
 

@@ -1,6 +1,7 @@
 //! The doubt about a line that stores broken JSON. PostgreSQL refuses it; a run accepts it, because stored texts have placeholders there.
 
 use super::doubt::Doubt;
+use super::doubt_kind::DoubtKind;
 use crate::base::fact::INITIAL;
 use crate::base::short_names::abridged;
 use crate::base::texts;
@@ -10,8 +11,6 @@ use crate::engine::simulation::{Trace, run};
 use crate::model::expression::{TypeDetail, is_json, looks_like_json};
 use crate::model::program::{Fault, Program, Scenario, Service, TableColumn};
 use std::collections::BTreeSet;
-
-const KIND: &str = "invalid-json";
 
 /// Letters of the value in the sentence.
 const SHOWN_MAX: usize = 40;
@@ -121,7 +120,7 @@ fn line_of_literal(text: &str, value: &str) -> Option<u32> {
 fn doubt(program: &Program, column: TableColumn<'_>, line: u32, value: &str) -> Doubt {
     let subject = format!("{}.{}", program.relation_name(column.table), column.declared.name);
     let shown = abridged(value.trim(), SHOWN_MAX);
-    Doubt::at_line(KIND, line, &subject, |language| {
+    Doubt::at_line(DoubtKind::InvalidJson, line, &subject, |language| {
         texts::doubt_invalid_json(language, &line, &shown, &subject)
     })
 }

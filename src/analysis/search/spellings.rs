@@ -1,6 +1,7 @@
 //! Spellings that the language accepts, and that do not mean what they seem to mean. Each gets a doubt with its cure.
 
 use super::doubt::Doubt;
+use super::doubt_kind::DoubtKind;
 use crate::analysis::verdict::Verdict;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
@@ -10,8 +11,6 @@ use crate::model::program::settings::CutNumber;
 use crate::model::program::value_flow::{Holder, ordered_uuids};
 use crate::model::program::{AssignTarget, Instruction, Program, Request, Service, TriggerKind};
 use crate::model::sql::{Select, Statement};
-
-const KIND: &str = "spelling";
 
 /// Returns them in the order of their lines.
 pub(crate) fn misleading_spellings(program: &Program) -> Vec<Doubt> {
@@ -31,7 +30,7 @@ pub(crate) fn misleading_spellings(program: &Program) -> Vec<Doubt> {
     }
     for (line, holder) in ordered_uuids(program) {
         let name = holder.name(program).unwrap_or_default();
-        doubts.push(Doubt::at_line(KIND, line, name, |language| {
+        doubts.push(Doubt::at_line(DoubtKind::Spelling, line, name, |language| {
             texts::spelling_uuid(language, &line, &name)
         }));
     }
@@ -65,9 +64,11 @@ fn lost_digits(number: &CutNumber) -> Doubt {
         true => format!("round({formula}, 2)"),
         false => format!("({formula})::numeric(12,2)"),
     };
-    Doubt::at_line(KIND, *line, formula, |language| match number.is_literal {
-        true => texts::spelling_long_literal(language, formula, line),
-        false => texts::spelling_lost_digits(language, formula, line, &rounded),
+    Doubt::at_line(DoubtKind::Spelling, *line, formula, |language| {
+        match number.is_literal {
+            true => texts::spelling_long_literal(language, formula, line),
+            false => texts::spelling_lost_digits(language, formula, line, &rounded),
+        }
     })
 }
 
@@ -122,8 +123,9 @@ impl<'p> CodePlace<'p> {
 
     fn misleading(&self, expr: &Expr, parameters: &[Expr]) -> Option<Doubt> {
         let line = &self.line;
-        let doubt =
-            |subject: &str, sentence: &dyn Fn(Language) -> String| Doubt::at_line(KIND, *line, subject, sentence);
+        let doubt = |subject: &str, sentence: &dyn Fn(Language) -> String| {
+            Doubt::at_line(DoubtKind::Spelling, *line, subject, sentence)
+        };
         match expr {
             Expr::InList(_, items) => {
                 let [item] = &items[..] else { return None };
@@ -189,7 +191,7 @@ impl<'p> CodePlace<'p> {
             true => texts::spelling_one_row(language, field, line, &name),
             false => texts::spelling_flag(language, field, line, &name),
         };
-        (is_single || is_flag).then(|| Doubt::at_line(KIND, *line, name, sentence))
+        (is_single || is_flag).then(|| Doubt::at_line(DoubtKind::Spelling, *line, name, sentence))
     }
 
     /// True if its only item is a boolean column, which the service never reads.
@@ -330,7 +332,7 @@ fn reads_before_start(program: &Program, number: u16, service: &Service) -> Opti
         let is_guard = matches!(first, Instruction::Unless { .. }) && !reads_local;
         let (line, holder) = (line_of(first).filter(|_| !is_guard)?, Holder::Memory(number, slot));
         let name = holder.name(program)?;
-        Some(Doubt::at_line(KIND, line, name, |language| {
+        Some(Doubt::at_line(DoubtKind::Spelling, line, name, |language| {
             texts::spelling_before_start(language, &line, &name)
         }))
     })

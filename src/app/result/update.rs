@@ -5,7 +5,7 @@ use super::changes::{ChangesState, ChangesView, DIALOG};
 use super::design::{DesignState, is_broken};
 use super::doubt_run::DoubtRun;
 use crate::analysis::edits::early_search::EarlySearch;
-use crate::analysis::search::Doubt;
+use crate::analysis::search::{Doubt, DoubtKind};
 use crate::analysis::suggest::DoubtAnswers;
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::line_difference::lines_missing_in;
@@ -225,7 +225,7 @@ fn remember_source(state: &mut ResultState, doubt: &Doubt, run: &Rc<str>, promis
     let source = match state.open_doubt_run(session) {
         Some(earlier) => &earlier.source,
         // Such a crash stays, as after *Show a failure*. A longer limit is offered only for a restart that the text states.
-        None if matches!(doubt.kind, "difference" | "long-restart") => return,
+        None if matches!(doubt.kind, DoubtKind::Difference | DoubtKind::LongRestart) => return,
         None => &session.text,
     };
     state.doubt_run = Some(DoubtRun::new(run, source, promise));

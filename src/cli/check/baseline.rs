@@ -8,7 +8,7 @@
 
 use super::documents::{LineRemark, SourceFile};
 use super::paths::{is_same_file, normalised};
-use super::problem::{CheckProblem, DOUBT, ExaminedScenario};
+use super::problem::{CheckProblem, ExaminedScenario, ProblemKind};
 use crate::cli::CliError;
 use crate::cli::source::{name_of, read_document};
 use serde_json::{Value, json};
@@ -62,7 +62,7 @@ impl ProblemKey {
     fn of(scenario: &ExaminedScenario, problem: &CheckProblem) -> ProblemKey {
         ProblemKey {
             file: normalised(&scenario.file.name),
-            kind: problem.kind.to_owned(),
+            kind: problem.kind.name().to_owned(),
             scenario: scenario.id.clone(),
             promise: problem.words().0.to_owned(),
             fault: problem.words().1.to_owned(),
@@ -88,7 +88,7 @@ impl ProblemKey {
     }
 
     fn parse_doubt(doubt: &Value) -> Option<ProblemKey> {
-        let words = json!({ "kind": DOUBT, "promise": doubt.get("subject")?, "fault": doubt.get("kind")?, "line": doubt.get("line") });
+        let words = json!({ "kind": ProblemKind::Doubt.name(), "promise": doubt.get("subject")?, "fault": doubt.get("kind")?, "line": doubt.get("line") });
         ProblemKey::parse(doubt, &words)
     }
 
@@ -203,16 +203,16 @@ impl Baseline {
             is_named && same.all(|(_, was_read)| *was_read)
         };
         let mut gone: BTreeMap<(&Path, &str, &str), (u64, BTreeSet<usize>)> = BTreeMap::new();
+        let never_hidden = [ProblemKind::Draft, ProblemKind::Invalid, ProblemKind::Unread].map(ProblemKind::name);
         for (entry, key) in &self.0 {
-            // These kinds are never hidden.
-            if !used.contains(entry) && !["draft", "invalid", "unread"].contains(&&*key.kind) && was_checked(key) {
+            if !used.contains(entry) && !never_hidden.contains(&&*key.kind) && was_checked(key) {
                 let group = gone.entry((&key.file, &key.scenario, &key.kind));
                 group.or_insert((key.line, BTreeSet::new())).1.insert(*entry);
             }
         }
         let remarks = gone.iter().map(|((file, scenario, kind), (line, entries))| {
             let subject = match entries.len() {
-                _ if *kind == DOUBT => {
+                _ if *kind == ProblemKind::Doubt.name() => {
                     let gone = self.0.iter().filter(|(entry, _)| entries.contains(entry));
                     let subjects = Vec::from_iter(gone.map(|(_, key)| &*key.promise)).join("`, `");
                     format!("the doubt of {scenario} about `{subjects}` is gone")

@@ -4,7 +4,7 @@
 
 use super::crashes::{BrokenPromiseKind, Crashes, FindingGroup, unexpected};
 use super::documents::{CheckedDocument, LineRemark};
-use super::problem::{CheckProblem, DOUBT, ExaminedScenario};
+use super::problem::{CheckProblem, ExaminedScenario, ProblemKind};
 use crate::analysis::describe;
 use crate::analysis::load::{self, TextError};
 use crate::analysis::search::deciding_defaults::DecidingDefaults;
@@ -143,7 +143,7 @@ impl CheckProblem {
         CheckProblem {
             column: error.column(),
             excerpt,
-            ..CheckProblem::new("invalid", error.text(LANGUAGE))
+            ..CheckProblem::new(ProblemKind::Invalid, error.text(LANGUAGE))
         }
     }
 }
@@ -209,7 +209,7 @@ impl<'a> Examination<'a> {
             if result.owes_nothing {
                 let message = format!("nothing promised: {}", texts::design_owes_nothing(LANGUAGE));
                 let line = scenario.faults.first().map_or(1, |fault| fault.line);
-                self.add(line, CheckProblem::new("nothing-promised", message));
+                self.add(line, CheckProblem::new(ProblemKind::NOTHING_PROMISED, message));
             }
             self.add_doubts(&result.doubts);
         } else {
@@ -233,7 +233,7 @@ impl<'a> Examination<'a> {
 
     fn add_doubts(&mut self, doubts: &[Doubt]) {
         for doubt in DoubtReport::all(doubts, LANGUAGE) {
-            let problem = CheckProblem::new(DOUBT, format!("doubt: {}", doubt.message));
+            let problem = CheckProblem::new(ProblemKind::Doubt, format!("doubt: {}", doubt.message));
             self.add(
                 doubt.line,
                 CheckProblem {
@@ -289,7 +289,7 @@ impl<'a> Examination<'a> {
         {
             let stopped = || format!("The run without crashes was stopped at {events_max} events: add `until`.");
             let message = format!("unknown: {}", endless(scenario).unwrap_or_else(stopped));
-            self.add(1, CheckProblem::new("unknown", message));
+            self.add(1, CheckProblem::new(ProblemKind::UNKNOWN, message));
         }
         let line = scenario.faults.first().map(|line| line.line);
         self.broken(scenario, &own, written, line);
@@ -311,7 +311,7 @@ impl<'a> Examination<'a> {
     /// Reports what cannot be modelled, which is why such a scenario may promise nothing.
     fn mark_as_draft(&mut self, draft: &Draft) {
         self.problems
-            .retain(|problem| draft.unmodelled.is_empty() || problem.kind != "nothing-promised");
+            .retain(|problem| draft.unmodelled.is_empty() || problem.kind != ProblemKind::NOTHING_PROMISED);
         for (line, what) in &draft.unmodelled {
             let message = format!(
                 "unknown: This cannot be modelled: {}. Write the design as a scenario, in a `.crash` file, or leave the diagram out with the comment `crashpoint: skip`.",
@@ -325,7 +325,7 @@ impl<'a> Examination<'a> {
             self.problems.push(CheckProblem {
                 line,
                 column: 1,
-                ..CheckProblem::new("unknown", message)
+                ..CheckProblem::new(ProblemKind::UNKNOWN, message)
             });
         }
         self.problems
@@ -404,7 +404,7 @@ impl<'a> Examination<'a> {
                 first.line,
                 CheckProblem {
                     why,
-                    ..CheckProblem::new("unknown", message)
+                    ..CheckProblem::new(ProblemKind::UNKNOWN, message)
                 },
             );
         }
@@ -425,7 +425,10 @@ impl<'a> Examination<'a> {
                     .unwrap_or(1);
                 self.add(
                     line,
-                    CheckProblem::new(name, format!("{}: {sentence}", name.replace('-', " "))),
+                    CheckProblem::new(
+                        ProblemKind::Verdict(assessment.verdict),
+                        format!("{}: {sentence}", name.replace('-', " ")),
+                    ),
                 );
             }
             Verdict::Healthy | Verdict::Broken(_) => {
@@ -437,7 +440,7 @@ impl<'a> Examination<'a> {
                     let line = lines.filter(|(line, _)| line.starts_with("expect")).last();
                     self.add(
                         line.map_or(1, |(_, line)| line),
-                        CheckProblem::new("expectation", unmet),
+                        CheckProblem::new(ProblemKind::Expectation, unmet),
                     );
                 }
             }
@@ -452,8 +455,8 @@ impl<'a> Examination<'a> {
         when: &str,
     ) -> CheckProblem {
         let sentence = verdict::sentence(finding, scenario, LANGUAGE);
-        let kind = finding.kind.name();
-        let word = Verdict::Broken(finding.kind).word(LANGUAGE).to_lowercase();
+        let verdict = Verdict::Broken(finding.kind);
+        let word = verdict.word(LANGUAGE).to_lowercase();
         CheckProblem {
             subject: verdict::subject_label(&finding.subject, &scenario.program),
             why: explanation
@@ -463,7 +466,7 @@ impl<'a> Examination<'a> {
                 self.document.place(finding.line, 1).0,
                 self.document.line(finding.line).trim().to_owned(),
             )),
-            ..CheckProblem::new(kind, format!("{word} {when}: {sentence}"))
+            ..CheckProblem::new(ProblemKind::Verdict(verdict), format!("{word} {when}: {sentence}"))
         }
     }
 

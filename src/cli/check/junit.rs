@@ -69,7 +69,7 @@ fn test(out: &mut impl Write, scenario: &ExaminedScenario, fault: &str, problems
     writeln!(
         out,
         ">\n      <failure type=\"{}\" message=\"{}\">{}</failure>\n    </testcase>",
-        first.kind,
+        first.kind.name(),
         xml(&first.message),
         xml(all.join("\n").trim_end())
     )

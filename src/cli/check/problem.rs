@@ -2,13 +2,44 @@
 
 use super::documents::{LineRemark, SourceFile};
 use super::identity::DiagramIdentity;
+use crate::analysis::verdict::Verdict;
 use crate::base::texts::Language;
 use crate::cli::doubts::DoubtReport;
 use crate::export::json::AssumedSettingReport;
 use crate::model::draft::Draft;
 
-/// The kind of problem that a doubt has until it is set apart from the findings.
-pub const DOUBT: &str = "doubt";
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ProblemKind {
+    /// Of a run. Never healthy.
+    Verdict(Verdict),
+    /// An error of the text.
+    Invalid,
+    /// A line or file that was not read.
+    Unread,
+    /// An `expect` line that is not met.
+    Expectation,
+    /// Guesses under `--confirmed`.
+    Draft,
+    /// It is a problem until it is set apart from the findings.
+    Doubt,
+}
+
+impl ProblemKind {
+    pub const UNKNOWN: ProblemKind = ProblemKind::Verdict(Verdict::Unknown);
+    pub const NOTHING_PROMISED: ProblemKind = ProblemKind::Verdict(Verdict::NothingPromised);
+
+    /// Its name in reports and baselines.
+    pub fn name(self) -> &'static str {
+        match self {
+            ProblemKind::Verdict(verdict) => verdict.name(),
+            ProblemKind::Invalid => "invalid",
+            ProblemKind::Unread => "unread",
+            ProblemKind::Expectation => "expectation",
+            ProblemKind::Draft => "draft",
+            ProblemKind::Doubt => "doubt",
+        }
+    }
+}
 
 /// A problem of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,9 +47,7 @@ pub struct CheckProblem {
     /// Place in the file, from 1.
     pub line: u32,
     pub column: u32,
-    /// `lost`, `not-hit`; `invalid` for an error of the text, `unread` for a line or file that was not read,
-    /// `expectation` for an `expect` line that is not met, `draft` for guesses under `--confirmed`.
-    pub kind: &'static str,
+    pub kind: ProblemKind,
     /// Fault line that the check has added, `crash after Shop.commit.1`; empty for a run without it.
     pub fault: String,
     /// The first crash of the stretch in which a crash breaks this promise; empty without `fault`.
@@ -43,7 +72,7 @@ impl CheckProblem {
         (is_difference, self.line, self.column)
     }
 
-    pub fn new(kind: &'static str, message: String) -> CheckProblem {
+    pub fn new(kind: ProblemKind, message: String) -> CheckProblem {
         CheckProblem {
             line: 0,
             column: 0,
@@ -67,19 +96,22 @@ impl CheckProblem {
     /// The two texts by which a baseline recognises it: promise and fault, or subject and kind of a doubt.
     pub fn words(&self) -> (&str, &str) {
         match &self.doubt {
-            Some(doubt) => (&doubt.subject, doubt.kind),
+            Some(doubt) => (&doubt.subject, doubt.kind.name()),
             None => (self.promise_text(), &self.fault),
         }
     }
 
     /// True if the problem has prevented the check.
     pub fn is_unchecked(&self) -> bool {
-        ["invalid", "unread"].contains(&self.kind)
+        matches!(self.kind, ProblemKind::Invalid | ProblemKind::Unread)
     }
 
     /// A warning says that the check proves nothing.
     pub fn is_warning(&self) -> bool {
-        ["not-hit", "nothing-promised", "unknown", DOUBT].contains(&self.kind)
+        matches!(
+            self.kind,
+            ProblemKind::Verdict(Verdict::NotHit | Verdict::NothingPromised | Verdict::Unknown) | ProblemKind::Doubt
+        )
     }
 }
 
@@ -113,7 +145,7 @@ impl ExaminedScenario {
         let problem = |remark: &LineRemark| CheckProblem {
             line: remark.line,
             column: 1,
-            ..CheckProblem::new("unread", format!("not read: {}", remark.text))
+            ..CheckProblem::new(ProblemKind::Unread, format!("not read: {}", remark.text))
         };
         ExaminedScenario {
             problems: remarks.iter().map(problem).collect(),
@@ -173,8 +205,10 @@ impl ExaminedScenario {
     }
 
     pub fn set_doubts_apart(&mut self) {
-        self.doubts
-            .extend(self.problems.extract_if(.., |problem| problem.kind == DOUBT));
+        self.doubts.extend(
+            self.problems
+                .extract_if(.., |problem| problem.kind == ProblemKind::Doubt),
+        );
     }
 
     /// Makes a draft fail.
@@ -186,7 +220,7 @@ impl ExaminedScenario {
                 CheckProblem {
                     line,
                     column: 1,
-                    ..CheckProblem::new("draft", text)
+                    ..CheckProblem::new(ProblemKind::Draft, text)
                 },
             );
         }

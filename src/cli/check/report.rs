@@ -127,7 +127,7 @@ json!({ "line": other.line, "fault": other.fault, "promise": other.promise_text(
                 "column": problem.column,
                 "scenario": scenario.id,
                 "level": level(problem),
-                "kind": problem.kind,
+                "kind": problem.kind.name(),
                 "draft": scenario.draft.is_some(),
                 "fault": problem.fault,
                 "subject": problem.subject,

@@ -2,17 +2,20 @@
 
 use super::findings::{CheckFinding, findings};
 use super::identity::hash;
-use super::problem::{CheckProblem, ExaminedScenario};
+use super::problem::{CheckProblem, ExaminedScenario, ProblemKind};
 use super::report::{drafts, level, problems};
+use crate::analysis::verdict::Verdict;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::{self, Write};
 
 /// Prints the report. Build servers close what is no longer in it, so it is complete even without findings.
 pub fn sarif(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Result<()> {
-    let kinds: BTreeSet<&str> = problems(examined).map(|(_, problem)| problem.kind).collect();
-    let rules: Vec<Value> = kinds.into_iter().map(rule).collect();
+    let kinds: BTreeMap<&str, ProblemKind> = problems(examined)
+        .map(|(_, problem)| (problem.kind.name(), problem.kind))
+        .collect();
+    let rules: Vec<Value> = kinds.into_values().map(rule).collect();
     let mut occurrences: BTreeMap<(&str, String), u32> = BTreeMap::new();
     let mut results = Vec::new();
     for finding in findings(examined) {
@@ -42,46 +45,46 @@ pub fn sarif(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Result<
     writeln!(out)
 }
 
-fn rule(kind: &str) -> Value {
-    let name = kind.replace('-', " ");
+fn rule(kind: ProblemKind) -> Value {
+    let name = kind.name().replace('-', " ");
     let broken = format!("A run of the design breaks a promise, with the verdict \"{name}\".");
     let (description, help) = match kind {
-        "invalid" => ("The scenario has an error, so it was not checked.", "Correct the line."),
-        "unread" => (
+        ProblemKind::Invalid => ("The scenario has an error, so it was not checked.", "Correct the line."),
+        ProblemKind::Unread => (
             "The file or diagram could not be read completely, so it was not checked.",
             "Correct the line, or leave the diagram out with the comment `crashpoint: skip`.",
         ),
-        "draft" => (
+        ProblemKind::Draft => (
             "The reading of the diagram has guesses that nobody has confirmed.",
             "`crashpoint import --annotate` writes them into the diagram. Correct them, and delete `(guess)`.",
         ),
-        "doubt" => (
+        ProblemKind::Doubt => (
             "The design keeps its promises at every crash point, and may still be wrong.",
             "Watch its run. Mend the design, say by a promise what is meant, or accept the doubt in the baseline.",
         ),
-        "expectation" => (
+        ProblemKind::Expectation => (
             "The `expect` line names a result that no run has.",
             "Change or remove the `expect` line.",
         ),
-        "not-hit" => (
+        ProblemKind::Verdict(Verdict::NotHit) => (
             "A fault of the scenario never strikes, so its run proves nothing.",
             "Move the fault to a step that the run reaches.",
         ),
-        "nothing-promised" => (
+        ProblemKind::Verdict(Verdict::NothingPromised) => (
             "The promises leave open what a fault can break.",
             "Add a promise; `crashpoint run` suggests one.",
         ),
-        "unknown" => (
+        ProblemKind::Verdict(Verdict::Unknown) => (
             "A run was stopped before its result was known, or a diagram shows something that cannot be modelled.",
             "End the run with `until`, or raise `--events`.",
         ),
-        _ => (
+        ProblemKind::Verdict(_) => (
             &*broken,
             "`crashpoint open` shows the run, and `crashpoint repair` searches for changes that make the design hold.",
         ),
     };
     json!({
-        "id": kind,
+        "id": kind.name(),
         "shortDescription": { "text": name },
         "fullDescription": { "text": description },
         "help": { "text": help },
@@ -91,8 +94,8 @@ fn rule(kind: &str) -> Value {
 /// Stays the same when the line moves and, in a diagram, when its prose changes.
 fn fingerprint(scenario: &ExaminedScenario, problem: &CheckProblem) -> String {
     match scenario.identity(problem) {
-        Some(identity) => hash([problem.kind, &identity]),
-        None => hash([problem.kind, &scenario.id, problem.words().0, problem.words().1]),
+        Some(identity) => hash([problem.kind.name(), &identity]),
+        None => hash([problem.kind.name(), &scenario.id, problem.words().0, problem.words().1]),
     }
 }
 
@@ -117,7 +120,7 @@ fn result(finding: &CheckFinding<'_>, fingerprint: &str) -> Value {
     };
     let message = literal(format!("{} {}", problem.message, finding.reason()).trim_end()) + link;
     json!({
-        "ruleId": problem.kind,
+        "ruleId": problem.kind.name(),
         "level": level(problem),
         "message": { "text": message },
         "locations": [{ "physicalLocation": place(problem.line, problem.column, finding.end_line()) }],
@@ -125,7 +128,7 @@ fn result(finding: &CheckFinding<'_>, fingerprint: &str) -> Value {
         "properties": { "draft": scenario.draft.is_some() },
         // GitHub reads only the second.
         "partialFingerprints": {
-            "crashpoint/v1": format!("{} {} {}", scenario.id, problem.kind, problem.fault),
+            "crashpoint/v1": format!("{} {} {}", scenario.id, problem.kind.name(), problem.fault),
             "primaryLocationLineHash": fingerprint,
         },
     })

@@ -1,8 +1,8 @@
 //! Seeks doubts in a small copy, if the budget for the user's text has run out. Otherwise they would vanish as a design grows.
 
-use super::doubting::UNUSED_PROMISE;
 use super::{CheckLimits, CheckState, DesignCheck};
 use crate::analysis::load;
+use crate::analysis::search::DoubtKind;
 use crate::analysis::search::{CheckOptions, SmallCopy};
 use crate::analysis::verdict::Verdict;
 use std::rc::Rc;
@@ -67,7 +67,7 @@ impl DesignCheck {
         let may_pass = matches!(copy.check.verdict(), Verdict::Healthy | Verdict::NothingPromised);
         if let Some(doubting) = self.doubting.as_mut().filter(|_| may_pass) {
             let doubts = copy.check.doubts().into_iter();
-            doubting.of_copy = Some(doubts.filter(|doubt| doubt.kind != UNUSED_PROMISE).collect());
+            doubting.of_copy = Some(doubts.filter(|doubt| doubt.kind != DoubtKind::UnusedPromise).collect());
         }
     }
 }

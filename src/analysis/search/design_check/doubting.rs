@@ -5,6 +5,7 @@ use super::probe::Probe;
 use super::probe_plan;
 use super::trials::{Trial, TrialSource};
 use super::variant::Variant;
+use crate::analysis::search::DoubtKind;
 use crate::analysis::search::crash_sweep::RunTally;
 use crate::analysis::search::doubt::{Case, Doubt, Harm};
 use crate::analysis::search::invalid_json::InvalidJson;
@@ -17,8 +18,6 @@ use crate::language::{outline::Outline, parse_if_valid};
 use crate::model::program::value_flow::ValueFlow;
 use crate::model::program::{Fault, FindingKind, RESTART_DEFAULT, Scenario};
 use std::rc::Rc;
-
-pub(super) const UNUSED_PROMISE: &str = "unused-promise";
 
 /// The search for doubts, so far.
 pub(super) struct Doubting {
@@ -267,7 +266,7 @@ impl DesignCheck {
         add_new(&mut doubts, doubting.of_copy.as_deref().unwrap_or_default());
         doubts.extend(doubting.unused.iter().filter(|_| self.has_tried_usage()).map(|line| {
             let promise = doubting.text.lines().nth(*line as usize - 1).unwrap_or_default();
-            Doubt::at_line(UNUSED_PROMISE, *line, promise.trim(), |language| {
+            Doubt::at_line(DoubtKind::UnusedPromise, *line, promise.trim(), |language| {
                 texts::doubt_unused_promise(language, line)
             })
         }));
