@@ -5,7 +5,6 @@ share-design-holds = Ein Entwurf, der hält: „{ $design }“, { $points ->
     [one] an der einzigen Absturzstelle
    *[other] an allen { $points } Absturzstellen
 }.
-share-repair-holds = An jeder Absturzstelle hält der Entwurf mit: { $rules }.
 share-offer = { $label }: { $name }. Absturzstellen, die halten: { $counts }.
 share-changed = Der Entwurf wurde geändert. Absturzstellen, die halten: { $before } → { $now }.
 share-faults-kept = In jedem dieser Läufe: { $faults }.

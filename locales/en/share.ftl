@@ -7,7 +7,6 @@ share-design-holds = A design that holds: “{ $design }”, at { $points ->
     [one] its only crash point
    *[other] all { $points } crash points
 }.
-share-repair-holds = A repair that holds at every crash point: { $rules }.
 # Arguments: $counts, $label, $name
 share-offer = { $label }: { $name }. Crash points that hold: { $counts }.
 # Arguments: $before, $now

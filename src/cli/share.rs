@@ -203,7 +203,7 @@ impl ShareCommand {
             Err(reason) => CommentLink::Missing(reason),
         };
         let diagram = progress::during("Drawing", |_| RunDiagram::of(&answer.scenario, events_max, language));
-        let (comment, changes) = Comment::with_notes(&answer, task.holding.as_ref(), notes, diagram, link, language);
+        let (comment, changes) = Comment::new(&answer, task.holding.as_ref(), notes, diagram, link, language);
         Ok(comment.markdown_with(&changes, language))
     }
 

@@ -64,24 +64,7 @@ pub fn kinds(text: &str) -> Vec<&'static str> {
     traced(text).0
 }
 
-/// The names of all edits that an offer can have. Those behind the released list are private.
+/// The names of all edits that an offer can have.
 pub fn edit_names() -> Vec<&'static str> {
-    let released = crashpoint::analysis::edits::EDITS.iter().map(|edit| edit.name);
-    released
-        .chain([
-            "recheck",
-            "keep-state",
-            "add-ack",
-            "check-claim",
-            "reclaim",
-            "acknowledge-each",
-            "park-row",
-            "group-by-key",
-            "own-id",
-            "raise-error",
-            "fetch-one",
-            "dead-letter",
-            "release-periodically",
-        ])
-        .collect()
+    Vec::from_iter(crashpoint::analysis::edits::EDITS.iter().map(|edit| edit.name))
 }

@@ -4,11 +4,9 @@
 //!
 //! 1. Write a function in `src/analysis/edits/table` that returns changed texts. It need not be right in every case, and it is also
 //!    applied to its own result.
-//! 2. Add a row at the end of `MORE_EDITS`, with its traits and its vetoes: no other file knows an edit by its name.
+//! 2. Add a row at the end of `EDITS`, with its traits and its vetoes: no other file knows an edit by its name.
 //!    Add entries to `repair-rule` and `edit-clause` in each `repair.ftl`.
 //! 3. Add its name to `docs/change-a-design.md`.
-//!
-//! A new kind of switch is ruled out, since `SwitchKind` is released.
 
 mod batches;
 mod claims;
@@ -41,8 +39,8 @@ const REPEATED: &[FindingKind] = &[Duplicate, WrongValue];
 const MISSING: &[FindingKind] = &[Lost, Stuck, WrongValue];
 const GIVEN_UP: &[FindingKind] = &[Lost, Stuck, DeadLettered];
 
-/// Edits that an offer can name, in its order. The length is part of a released type, so further ones are private.
-pub const EDITS: [Edit; 29] = [
+/// Edits that an offer can name, in its order.
+pub static EDITS: [Edit; 42] = [
     Edit::new("outbox", switched::outbox)
         .against(&[Phantom, Lost, Stuck, WrongValue])
         .with_traits(&[AddsRelay, MayRepeat]),
@@ -128,9 +126,6 @@ pub const EDITS: [Edit; 29] = [
     Edit::new("resend-failed", batches::resend_failed)
         .against(MISSING)
         .with_traits(&[MayRepeat]),
-];
-
-const MORE_EDITS: [Edit; 13] = [
     Edit::new("add-ack", declarations::add_ack).against(&[Duplicate, WrongValue, Stuck, Blocked, DeadLettered]),
     Edit::new("recheck", guards::recheck)
         .against(&[Lost, Stuck, Duplicate, WrongValue])
@@ -172,17 +167,9 @@ const MORE_EDITS: [Edit; 13] = [
         .with_traits(&[MayRepeat]),
 ];
 
-pub(super) static ALL_EDITS: [Edit; EDITS.len() + MORE_EDITS.len()] = {
-    let mut all = [EDITS[0]; _];
-    let (released, more) = all.split_at_mut(EDITS.len());
-    released.copy_from_slice(&EDITS);
-    more.copy_from_slice(&MORE_EDITS);
-    all
-};
-
 /// `None` for the name of a choice or of a changed number.
 pub(super) fn edit_named(name: &str) -> Option<&'static Edit> {
-    ALL_EDITS.iter().find(|edit| edit.name == name)
+    EDITS.iter().find(|edit| edit.name == name)
 }
 
 /// "outbox + inbox".

@@ -153,7 +153,7 @@ impl SharedResult {
             Ok(fragment) => CommentLink::Address(format!("{}#{fragment}", session.page)),
             Err(error) => CommentLink::Missing(error.no_link_text(language)),
         };
-        let (comment, below) = Comment::with_notes(answer, task.holding.as_ref(), notes, diagram, link, language);
+        let (comment, below) = Comment::new(answer, task.holding.as_ref(), notes, diagram, link, language);
         let changes: Vec<ChangeNote> = made.into_iter().chain(below).collect();
         SharedResult {
             markdown: comment.markdown_with(&changes, language),

@@ -4,7 +4,6 @@
 use super::markdown::{code, escaped, fenced};
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
 use crate::analysis::describe;
-use crate::analysis::edits::Repair;
 use crate::base::texts::{self, Language};
 use crate::export::mermaid::RunDiagram;
 
@@ -33,22 +32,9 @@ pub struct Comment {
 }
 
 impl Comment {
-    pub fn new(
-        answer: &Answer,
-        holding: Option<&HoldingDesign>,
-        repair: Option<&Repair>,
-        diagram: RunDiagram,
-        link: CommentLink,
-        language: Language,
-    ) -> Comment {
-        let mut comment = Comment::without_remarks(answer, holding, repair, diagram, link, language);
-        append(&mut comment.body, &product_remarks(answer, language));
-        comment
-    }
-
     /// The comment and the notes below its run. What the simulation assumes is a folded note; only a verdict that holds keeps its
     /// conditions beside it.
-    pub(crate) fn with_notes(
+    pub(crate) fn new(
         answer: &Answer,
         holding: Option<&HoldingDesign>,
         mut notes: DesignNotes,
@@ -62,7 +48,7 @@ impl Comment {
         }
         assumptions.extend(product_remarks(answer, language));
 
-        let comment = Comment::without_remarks(answer, holding, None, diagram, link, language).with_assumptions(&notes);
+        let comment = Comment::without_remarks(answer, holding, diagram, link, language).with_assumptions(&notes);
         let mut below = Vec::from_iter(answer.promise_note(language));
         below.extend(notes.changes);
         below.extend(ChangeNote::folded(texts::share_assumptions(language), assumptions));
@@ -72,7 +58,6 @@ impl Comment {
     fn without_remarks(
         answer: &Answer,
         holding: Option<&HoldingDesign>,
-        repair: Option<&Repair>,
         mut diagram: RunDiagram,
         link: CommentLink,
         language: Language,
@@ -95,7 +80,6 @@ impl Comment {
         if let Some(design) = holding {
             tried.push(texts::share_design_holds(language, &design.title, &design.points));
         }
-        tried.extend(repair.map(|repair| texts::share_repair_holds(language, &repair.name(language))));
         // The comment says it.
         diagram.title.clear();
         Comment {

@@ -4,7 +4,7 @@
 use super::allowed::AllowedSearch;
 use super::answer::{check, whole_check};
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
-use crate::analysis::edits::{Offer, OfferKind, OfferSearch, Repair};
+use crate::analysis::edits::{Offer, OfferKind, OfferSearch};
 use crate::analysis::search::{CheckStage, DesignCheck, DesignResult, KeptChecks, StagedCheck};
 use crate::base::texts::Language;
 use crate::catalog::scenarios::{self, Preset};
@@ -22,7 +22,6 @@ pub struct AnswerTask {
     notes: DesignNotes,
     /// Of the design itself, once it is checked.
     pub(crate) result: Option<DesignResult>,
-    repair: Option<Repair>,
     kept: Option<KeptChecks>,
     events_max: u32,
     language: Language,
@@ -76,7 +75,6 @@ impl AnswerTask {
             others,
             notes: DesignNotes::default(),
             result: None,
-            repair: None,
             events_max,
             language,
         }
@@ -114,11 +112,6 @@ impl AnswerTask {
         if let (Some(AnswerStage::Own(check)), None) = (&self.stage, &self.answer.sweep) {
             self.answer.sweep = check.whole().to_sweep();
         }
-    }
-
-    /// The smallest change of the program that holds without an assumption, if no other design does.
-    pub fn repair(&self) -> Option<&Repair> {
-        self.repair.as_ref()
     }
 
     pub fn notes(&self) -> &DesignNotes {
@@ -178,11 +171,6 @@ impl AnswerTask {
         self.notes
             .changes
             .extend(ChangeNote::offered(remark, best, self.language));
-        let repair = best.filter(|offer| offer.kind == OfferKind::Repair && offer.assumptions.is_empty());
-        self.repair = repair.filter(|_| self.holding.is_none()).map(|offer| Repair {
-            rules: offer.edits.clone(),
-            text: offer.text.clone(),
-        });
     }
 
     fn begin_next(&mut self) {

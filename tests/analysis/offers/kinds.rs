@@ -1,7 +1,7 @@
 //! Offers for a broken design, and the check that judges them.
 
 use crate::support::whole_sweep;
-use crashpoint::analysis::edits::{Caveat, LineChange, Offer, OfferKind, OfferSearch, RULES, RepairSearch};
+use crashpoint::analysis::edits::{Caveat, LineChange, Offer, OfferKind, OfferSearch};
 use crashpoint::analysis::load;
 use crashpoint::analysis::search::{
     CheckLimits, CheckState, Circumstance, DesignCheck, FaultFilter, Search, SearchQuery,
@@ -522,17 +522,6 @@ fn a_design_that_holds_gets_no_offer_and_an_endless_one_a_reason() {
         searched(&endless),
         (vec![], texts::offer_incomplete(Language::En).to_owned())
     );
-}
-
-#[test]
-fn the_released_search_gives_the_repair() {
-    let mut search = RepairSearch::new(preset("I5"), &read(preset("I5")).0);
-    while !search.advance(100_000) {}
-    assert_eq!(
-        search.found().map(|repair| repair.name(Language::En)).as_deref(),
-        Some("one transaction")
-    );
-    assert_eq!((RULES[0].0, RULES[15].0), ("outbox", "deduplication"));
 }
 
 #[test]

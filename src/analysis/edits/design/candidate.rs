@@ -4,7 +4,7 @@ use super::own_faults::OwnRun;
 use super::settings::{ChangedSetting, NUMBER};
 use super::side_effects::{SideEffects, SlowLock, Writes, called_parties, writes_of};
 use crate::analysis::edits::reading::facts::shares_transaction;
-use crate::analysis::edits::table::{ALL_EDITS, Edit, EditRole, EditTrait};
+use crate::analysis::edits::table::{EDITS, Edit, EditRole, EditTrait};
 use crate::analysis::edits::{faults, read};
 use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, Sampling, SmallCopy};
 use crate::analysis::verdict::{self, Verdict};
@@ -42,7 +42,7 @@ const BLUNT_SIZE: usize = 4;
 #[derive(Clone)]
 pub(crate) struct Proposal {
     pub text: String,
-    /// Indices into [`ALL_EDITS`], in the order in which they were made.
+    /// Indices into [`EDITS`], in the order in which they were made.
     pub edits: Vec<usize>,
     /// The text before each of them.
     pub earlier_texts: Vec<Rc<str>>,
@@ -85,10 +85,10 @@ impl Proposal {
         let edits = [&*self.edits, &[edit]].concat();
         let blunt = edits
             .iter()
-            .filter(|index| ALL_EDITS[**index].has_trait(EditTrait::Blunt))
+            .filter(|index| EDITS[**index].has_trait(EditTrait::Blunt))
             .count();
         // A transaction for each row comes before one for the whole loop.
-        let spans_loop = ALL_EDITS[edit].has_trait(EditTrait::WidensTransaction)
+        let spans_loop = EDITS[edit].has_trait(EditTrait::WidensTransaction)
             && read(&text).is_some_and(|edited| shares_transaction(&original.run.scenario, &edited));
         Proposal {
             size: removed.len().max(added.len()) + edits.len() + blunt * BLUNT_SIZE + usize::from(spans_loop),
@@ -101,14 +101,14 @@ impl Proposal {
 
     /// The names of its edits, each once, in the order of the table.
     pub fn names(&self) -> Vec<&'static str> {
-        let used = (0..ALL_EDITS.len()).filter(|index| self.edits.contains(index));
+        let used = (0..EDITS.len()).filter(|index| self.edits.contains(index));
         let setting = self.setting.iter().map(|_| NUMBER);
-        used.map(|index| ALL_EDITS[index].name).chain(setting).collect()
+        used.map(|index| EDITS[index].name).chain(setting).collect()
     }
 
     /// The rows of its edits.
     pub fn rows(&self) -> impl Iterator<Item = &'static Edit> {
-        self.edits.iter().map(|index| &ALL_EDITS[*index])
+        self.edits.iter().map(|index| &EDITS[*index])
     }
 
     pub fn has_trait(&self, sought: EditTrait) -> bool {

@@ -3,7 +3,7 @@
 use super::candidate::{Candidate, Proposal};
 use super::doubted_places::DoubtedPlaces;
 use crate::analysis::edits::read;
-use crate::analysis::edits::table::ALL_EDITS;
+use crate::analysis::edits::table::EDITS;
 use crate::analysis::search::{BrokenHow, CheckState, CrashOutcomes, DesignCheck, PointCount, WaysToFail};
 use crate::analysis::verdict::{Note, Verdict};
 use crate::base::sorting::Inserting;
@@ -140,7 +140,7 @@ impl Swept {
     /// True for a change that is no known cure for the failures of the original. It may hold only because a fault misses it.
     pub fn is_no_known_cure(&self, original: &Swept) -> bool {
         let (proposal, kinds) = (self.proposal(), original.kinds_to_cure());
-        let is_cure = |edit: &usize| ALL_EDITS[*edit].cures.iter().any(|kind| kinds.contains(kind));
+        let is_cure = |edit: &usize| EDITS[*edit].cures.iter().any(|kind| kinds.contains(kind));
         proposal.setting.is_some() || proposal.edits.first().is_some_and(|first| !is_cure(first))
     }
 

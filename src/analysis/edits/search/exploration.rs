@@ -7,10 +7,11 @@ use crate::analysis::edits::design::candidate::Proposal;
 use crate::analysis::edits::design::settings;
 use crate::analysis::edits::design::swept::Swept;
 use crate::analysis::edits::offer::service_cure::edited_service;
+use crate::analysis::edits::read;
 use crate::analysis::edits::reading::editable::Editable;
 use crate::analysis::edits::rules::vetoes;
-use crate::analysis::edits::table::{ALL_EDITS, Edit, EditRole, EditTrait, exactly_once_at};
-use crate::analysis::edits::{RULES_MAX, read};
+use crate::analysis::edits::table::{EDITS, Edit, EditRole, EditTrait, exactly_once_at};
+use crate::base::limits;
 use crate::model::program::FindingKind;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -18,7 +19,7 @@ use std::rc::Rc;
 /// Limit of texts that are proposed.
 const TEXTS_MAX: usize = 500;
 
-/// Limit of edits in one text. Unlike in [`RULES_MAX`], the same edit at two places counts twice.
+/// Limit of edits in one text. Unlike in [`limits::REPAIR_EDITS`], the same edit at two places counts twice.
 const EDITS_MAX: usize = 4;
 
 /// Puts a number behind all named edits.
@@ -115,7 +116,7 @@ impl Exploration {
     fn is_promising(&self, design: &Swept, original: &Swept, tried: &[Rc<Swept>]) -> bool {
         match design.proposal().edits[..] {
             [] => true,
-            [edit] => !ALL_EDITS[edit].has_trait(EditTrait::PreparesNothing) || !design.adds_nothing_to(original),
+            [edit] => !EDITS[edit].has_trait(EditTrait::PreparesNothing) || !design.adds_nothing_to(original),
             _ => {
                 (self.is_narrowed || !keeps_worst_failure(design, original))
                     && !design.adds_nothing_to(original)
@@ -133,8 +134,8 @@ impl Exploration {
         self.seen.insert(proposal.text.clone());
         let scenario = design.written();
         let editable = Editable::new(&proposal.text, &scenario);
-        for (index, edit) in ALL_EDITS.iter().enumerate() {
-            let has_room = proposal.names().len() < RULES_MAX || proposal.edits.contains(&index);
+        for (index, edit) in EDITS.iter().enumerate() {
+            let has_room = proposal.names().len() < limits::REPAIR_EDITS || proposal.edits.contains(&index);
             let cures = proposal.edits.is_empty() || edit.cures.iter().any(|kind| kinds.contains(kind));
             if !has_room || proposal.edits.len() >= EDITS_MAX || !cures || !fits(edit, design) {
                 continue;
@@ -155,16 +156,16 @@ impl Exploration {
     /// Gives an outside party an idempotency key, in a design that lacks only this to be a choice. The limits on texts and edits do not
     /// apply: this one text is known to help.
     pub fn complete_choice(&mut self, original: &Swept, design: &Swept, party: &str) {
-        let Some(index) = ALL_EDITS.iter().position(|edit| edit.has_trait(EditTrait::GivesKey)) else {
+        let Some(index) = EDITS.iter().position(|edit| edit.has_trait(EditTrait::GivesKey)) else {
             return;
         };
         let (proposal, scenario) = (design.proposal(), design.written());
-        let texts = vetoes::allowed_texts(&ALL_EDITS[index], &Editable::new(&proposal.text, &scenario));
+        let texts = vetoes::allowed_texts(&EDITS[index], &Editable::new(&proposal.text, &scenario));
         let Some(text) = texts.into_iter().find(|text| has_key(text, party)) else {
             return;
         };
         let keyed = proposal.edited(&original.candidate, index, text);
-        if keyed.names().len() > RULES_MAX {
+        if keyed.names().len() > limits::REPAIR_EDITS {
             return;
         }
         self.completed_choice = match self.open.iter().position(|known| known.text == keyed.text) {
