@@ -30,7 +30,7 @@ test-all: export CRASHPOINT_ALL := 1
 test-all: ## all tests and linters, on more presets; first names the browsers, servers and tools that it will install
 	@tools/setup --announce page $(TEST_JOBS)
 	@tools/stages $(call stages,format) $(call stages,install-tools build-optimised-page | build-tests oracle action library check-native) \
-		$(call stages,$(RELEASE_STAGES) conformance | native scripts test-tools diagrams parts check-wasm) \
+		$(call stages,$(RELEASE_STAGES) conformance | native scripts test-tools diagrams parts check-wasm dead-code) \
 		$(call stages,conformance-java)
 
 test-browser: tools-browser build-program $(PAGE)/index.html ## the page in Chromium; ONLY=dragging::, RELEASE=1 for the optimised module
@@ -45,7 +45,7 @@ test-install: package tools-browser ## install the package and the last commit o
 	tools/installs package
 	tools/installs git
 
-lint: check-native check-wasm scripts ## Clippy, the build of the documentation, ShellCheck, ESLint and TypeScript
+lint: check-native check-wasm dead-code scripts ## Clippy, dead code, the build of the documentation, ShellCheck, ESLint and TypeScript
 
 conformance: tools-conformance ## compare the engine with real PostgreSQL, RabbitMQ and NATS; CONFORMANCE='database --seed 7'
 	$(EXTERNAL_TEST) conformance -- $(CONFORMANCE)
@@ -58,7 +58,7 @@ conformance-java: build-java tools-conformance ## the same with Kafka, Artemis a
 
 # `cargo doc` shows only what users call.
 docs: tools-cargo ## open the documentation of all modules, private items included
-	RUSTDOCFLAGS="--cfg rooms" $(DOCUMENT) --open
+	$(DOCUMENT) --open
 
 # `crashpoint share` reads the address when it is compiled.
 dist: export CRASHPOINT_URL := $(URL)
@@ -83,7 +83,7 @@ bench: tools-wasm tools-release ## measure the engine, Wasm, download size, drag
 	$(WITH) cargo bench -q --locked --bench engine
 	$(WITH) cargo bench -q --locked --bench cores
 	$(WITH) cargo bench -q --locked $(EXTERNAL) --bench search
-	WASM_BINDGEN_TEST_TIMEOUT=1200 $(WITH) cargo test --locked --profile wasm-release --target wasm32-unknown-unknown --bench wasm -- --nocapture
+	WASM_BINDGEN_TEST_TIMEOUT=1200 $(WITH) cargo test --locked --profile wasm-release --target wasm32-unknown-unknown --features test-rooms --bench wasm -- --nocapture
 	$(TRUNK_RELEASE) --dist $(BENCH)
 	$(TRUNK_RELEASE) --dist $(BENCH)/minimal --example minimal benches/minimal/index.html
 	$(WITH) node tools/weigh.mjs $(BENCH) $(BENCH)/minimal

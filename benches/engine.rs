@@ -8,16 +8,20 @@
 
 #![allow(clippy::disallowed_types, reason = "a benchmark measures real time")]
 
+#[path = "../tests/support/sweeps.rs"]
+mod sweeps;
+
 use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::FaultFilter;
-use crashpoint::engine::simulation::{run, sweep};
+use crashpoint::engine::simulation::run;
 use crashpoint::model::program::Fault;
 use crashpoint::{import, language};
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::hint::black_box;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
+use sweeps::sweep;
 
 /// Counts the allocated bytes.
 struct Counting;

@@ -1,5 +1,5 @@
 //! Measures the engine in Wasm, in a headless Chromium: `make bench`, or with the tools installed
-//! `cargo test --release --target wasm32-unknown-unknown --bench wasm -- --nocapture`.
+//! `cargo test --release --target wasm32-unknown-unknown --features test-rooms --bench wasm -- --nocapture`.
 //! Built like the page, but without `wasm-opt`. Prints figures only.
 //!
 //! For each preset:
@@ -12,6 +12,9 @@
 //! Prints median and minimum; the minimum is more reliable on a busy machine. Pairs are measured once.
 #![cfg(target_arch = "wasm32")]
 
+#[path = "../tests/support/sweeps.rs"]
+mod sweeps;
+
 use crashpoint::analysis::verdict;
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::search_protocol::WorkerCommand;
@@ -22,12 +25,13 @@ use crashpoint::app::{Model, PageMessage};
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::catalog::scenarios::Preset;
-use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, InjectionSite, run, sweep};
+use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, InjectionSite, run};
 use crashpoint::model::program::Fault;
 use crashpoint::model::program::FaultKind;
 use crashpoint::{app, language};
 use js_sys::{Function, Promise};
 use std::hint::black_box;
+use sweeps::sweep;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_configure};

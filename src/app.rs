@@ -52,7 +52,7 @@ pub mod ui;
 mod update;
 mod view;
 
-pub use update::{Redraw, UpdateResult, update};
+pub use update::{Redraw, update};
 pub use view::{View, redraw, view};
 
 use crate::app::core::command::{Command, Effect, Opening};

@@ -21,9 +21,5 @@
 pub mod challenges;
 pub mod conformance;
 pub(crate) mod lessons;
-#[cfg_attr(
-    any(target_arch = "wasm32", not(feature = "cli")),
-    allow(dead_code, reason = "only `cli` shows answers")
-)]
 pub(crate) mod questions;
 pub mod scenarios;

@@ -59,22 +59,18 @@ mod write;
 
 pub use annotate::{annotate, confirm_all, set, set_answer, table};
 pub use interpret::judging::import;
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) use interpret::program;
 pub use outcome::ImportOutcome;
 pub use postgres_log::{is_log, log};
 pub use questions::kinds::{AnswerKind, QuestionKind};
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use read::declared_diagrams;
 pub use read::diagram::{Diagram, UnreadLine, UnreadReason};
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use read::exact_form::ExactForm;
 pub use read::{FoundDiagram, diagrams};
 pub use sql_notes::SqlNote;
 pub use table::slips::TableError;
 pub use table::{LineReading, Row, RowId, RowState, Table};
 pub use tables::tables;
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) use tables::translated_tables;
 
 use outcome::judged;
@@ -192,7 +188,7 @@ pub fn import_text(text: &str, diagram: usize, answers: &ImportAnswers, keeps_va
     match ImportSource::of(text)? {
         ImportSource::PostgresLog => Some(log(text, answers, keeps_values)),
         ImportSource::Diagrams(found) => Some(import(&found.get(diagram)?.read(), answers)),
-        ImportSource::Tables => Some(tables::import(text, keeps_values)),
+        ImportSource::Tables => Some(tables(text, keeps_values)),
     }
 }
 

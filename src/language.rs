@@ -17,8 +17,7 @@
 //!
 //! - **A keyword** is read from `src/language/grammar.md`. Afterwards run `UPDATE_GOLDEN=1 cargo test the_grammar_has_the_keywords` for the
 //!   editors' grammar, and add the word to `tests/generated/grammar.txt`. It must stay a valid name.
-//! - **A statement** may have a node of its own, since the syntax tree is private. The instructions are released, so the compiler lowers it
-//!   to those that exist, as `continue` becomes a jump.
+//! - **A statement** has a node of its own. The compiler lowers it to existing instructions where it can, as `continue` becomes a jump.
 //! - **Advice for an error:** a foreign word with the same meaning goes into `src/language/editor/fixes/words.txt`, and something that is not
 //!   simulated into `unsupported.txt` beside it.
 
@@ -40,13 +39,12 @@ mod parser;
 mod pasted;
 
 pub(crate) use compile::is_uuid_function;
-pub use diagnostics::{Diagnostic, Expected, Fix, FixAction, Mistake, NameKind, Problem, Span, TokenClass, nearest};
+pub use diagnostics::{Diagnostic, Expected, Fix, FixAction, Mistake, NameKind, Problem, Span, nearest};
 pub use editor::completion::{Completions, Suggestion, completions, opens_block};
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) use editor::fixes::foreign_tables;
 pub use editor::highlight::{Class, highlight};
 pub use editor::reference::explain;
-pub use fault::{FAULT_LINE_WORDS, FAULT_WORDS};
+pub use fault::FAULT_LINE_WORDS;
 pub(crate) use interval::parse as parse_interval;
 pub use keywords::is_reserved;
 pub(crate) use lexer::{TokenKind, first_token};

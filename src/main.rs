@@ -2,10 +2,10 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    crashpoint::app::component::run();
+    crashpoint::run_page();
 }
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    crashpoint::cli::main(std::env::args_os().skip(1))
+    crashpoint::run_command(std::env::args_os().skip(1))
 }

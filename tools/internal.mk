@@ -8,7 +8,7 @@ EXTERNAL_TEST := $(WITH) cargo test -q --locked $(EXTERNAL) --test
 ALL_TESTS := --test '*'
 # This test builds the program once more, with the profile of the GitHub Action.
 ACTION_TEST := the_steps_of_the_action_build_and_check
-DOCUMENT := $(WITH) cargo doc -q --locked --features test-app --no-deps --document-private-items
+DOCUMENT := $(WITH) cargo doc -q --locked --features test-rooms --no-deps --document-private-items
 # LLVM inlines a function into its only caller. With these costs it does so only for small ones: the module gets smaller, and
 # tools/split.mjs can leave more functions out of the first part. The paths of the builder's home folder are removed, too.
 RELEASE_FLAGS := -C llvm-args=-inline-instr-cost=400 -C llvm-args=-inline-call-penalty=2000 --remap-path-prefix=$(HOME)=~
@@ -123,10 +123,18 @@ wasm: tools-wasm
 check-native: format
 	cargo clippy -q --locked --workspace --lib --bins --benches --examples $(ALL_TESTS) -- -D warnings
 	RUSTDOCFLAGS="-D warnings" $(DOCUMENT)
-	RUSTDOCFLAGS="-D warnings --cfg rooms" $(DOCUMENT)
+	RUSTDOCFLAGS="-D warnings" cargo doc -q --locked -p crashpoint --lib --no-deps
 
 check-wasm: tools-rust
-	$(call cargo-wasm,clippy) -q --lib --bins --test determinism --bench wasm --example minimal -- -D warnings
+	$(call cargo-wasm,clippy) -q --features test-rooms --lib --bins --test determinism --bench wasm --example minimal -- -D warnings
+
+# The two builds that users get, whose rooms are private.
+UNUSED := -q --lib --message-format json -- -A clippy::all --force-warn dead_code
+dead-code: tools-rust tools-lint
+	mkdir -p target/tmp
+	cargo clippy --locked -p crashpoint $(UNUSED) >target/tmp/unused-native.json
+	$(call cargo-wasm,clippy) -p crashpoint $(UNUSED) >target/tmp/unused-wasm.json
+	$(WITH) node tools/dead-code.mjs target/tmp/unused-native.json target/tmp/unused-wasm.json
 
 # The library without the command line, and a released program against it. The second call only names what the first has built.
 LINT_LIBRARY = cargo clippy -q --locked --lib --no-default-features $(1) -- -D warnings

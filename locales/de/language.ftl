@@ -77,7 +77,6 @@ problem-handler-in-expression = Der Aufruf von `{ $name }` braucht eine eigene A
 problem-no-reply = Dieser Schritt wartet auf keine Antwort. Bei einem `publish … async` gehört `within` hinter `confirm`.
 problem-excused-at-most-one = `at most one` erlaubt eine Ursache ohne Wirkung, es gibt also nichts zu entschuldigen. Lass `unless` weg.
 problem-excused-value = Ein versprochener Wert hat keine Zeilen, die entschuldigt werden könnten. Schreibe die Bedingung in sein `select`.
-problem-needs-until = Dies wiederholt sich ohne Ende und vergleicht mit `now()`, der Lauf endet also nie. Schreibe `until 10min` unter `scenario`.
 run-length-chosen = Der Text hat kein `until`, und ein Poller vergleicht mit `now()`. Der Lauf endet deshalb nach { $length }; das reicht für seinen langsamsten Timer.
 run-length-cut = Der Text hat kein `until`, und ein Poller vergleicht mit `now()`. Der Lauf endet deshalb nach { $length }, vor seinem Timer von { $timer }. Um darauf zu warten, schreibe `until` unter `scenario`.
 problem-before-start = Dies läuft nie: `{ $service }` startet später, bei { $from }.

@@ -286,7 +286,6 @@ worse-fewer-calls = { $party } führt weniger Aufrufe aus
 offer-other-timing = Bei anderem Timing ist „{ $verdict }“ möglich.
 offer-second-item = Mit einem zweiten Vorgang ist „{ $verdict }“ möglich.
 offer-no-second-item = Nur mit den Vorgängen dieses Textes geprüft. Ergänze einen weiteren, um zu sehen, ob sie sich stören.
-offer-other-product = Das beruht auf den Regeln und Voreinstellungen dieses Produkts.
 offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `crashpoint bound`.
 offer-longer-faults = Ein anderes Timing, eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
 offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen. Ein Fehler des Aufrufs rollt sie zurück, wenn kein Handler ihn abfängt. Ein Rollback nimmt den Aufruf nicht zurück, ein neuer Versuch kann ihn also wiederholen.

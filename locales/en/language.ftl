@@ -100,7 +100,6 @@ problem-handler-in-expression = The call of `{ $name }` needs a statement of its
 problem-no-reply = This step waits for no answer. For an `async` publish, write `within` behind `confirm`.
 problem-excused-at-most-one = `at most one` allows a cause without an effect, so there is nothing to excuse. Leave out `unless`.
 problem-excused-value = A promised value has no rows to excuse. Write the condition in its `select`.
-problem-needs-until = This repeats for ever and compares with `now()`, so the run never ends. Write `until 10min` below `scenario`.
 run-length-chosen = The text has no `until`, and a poller compares with `now()`. So the run ends after { $length }, which is enough for its slowest timer.
 # Arguments: $length, $timer
 run-length-cut = The text has no `until`, and a poller compares with `now()`. So the run ends after { $length }, before its timer of { $timer }. To wait for that, write `until` below `scenario`.

@@ -322,7 +322,6 @@ worse-fewer-calls = { $party } carries out fewer calls
 offer-other-timing = With other timing it can end as “{ $verdict }”.
 offer-second-item = With a second item it can end as “{ $verdict }”.
 offer-no-second-item = Checked only with the items of this text; add another one to see whether they get in each other’s way.
-offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
 offer-longer-faults = Other timing, or a longer pause or outage, may bring the failure back.
 offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A failure of that call rolls them back, unless a handler catches it. A rollback does not undo the call, so a retry can repeat it.

@@ -11,22 +11,18 @@ mod products;
 mod skipped_parts;
 mod steps;
 
-pub use event::{error, event, event_in, event_with_handler, key_or_first_value, message_key, message_name};
+pub use event::{error, event, event_in, key_or_first_value, message_key, message_name};
 pub(crate) use fault::fault_as_condition;
-#[cfg(all(not(target_arch = "wasm32"), feature = "cli"))]
 pub(crate) use fault::fault_by_name;
 pub use fault::{fault, fault_filter, fault_kind, marker, missing_fault, missing_site, short_place};
 pub(crate) use mailers::{Mailers, is_mailer};
 pub(crate) use places::{named_party, party, relation, with_capitals};
 pub(crate) use products::LeaseWord;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use products::chosen_length;
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
-pub(crate) use products::default_names;
-#[cfg(not(target_arch = "wasm32"))]
+pub use products::default_names;
 pub(crate) use products::setting_notes;
 pub(crate) use products::unlogged_tables;
-pub use products::{assumed_names, assumed_settings, broker_label, evidence, ignored_checks, note, product_remarks};
+pub use products::{assumed_settings, broker_label, evidence, ignored_checks, note, product_remarks};
 pub(crate) use skipped_parts::skipped_parts;
 pub use steps::{StepWords, beside_noun};
 

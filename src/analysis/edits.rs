@@ -14,10 +14,8 @@
 //!
 //! A repair must not edit a promise, and no offer may remove the causes of a promise: the promise would then hold trivially.
 
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) mod building;
 mod design;
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) mod early_search;
 pub mod moves;
 mod offer;
@@ -30,10 +28,10 @@ mod writing;
 
 pub use crate::language::outline::{DiffLine, LineChange, difference};
 pub use offer::{Caveat, Offer, OfferKind};
-#[cfg(feature = "test-app")]
+#[cfg(feature = "test-rooms")]
 pub use rules::{ranking_rule_names, vetoes::veto_names, witnesses::without_rule};
 pub use search::OfferSearch;
-pub use table::{EDITS, Edit, EditRole};
+pub use table::{EDITS, Edit};
 
 use crate::analysis::load;
 use crate::model::program::{Fault, Scenario};

@@ -65,7 +65,6 @@ impl ItemId {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Item {
     /// The relation of its cause.
     pub relation: Relation,

@@ -43,7 +43,6 @@ pub use repair::{ChangeOption, Repair, SOLVED_WITH_HELP};
 pub use wording::Wording;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Lesson {
     pub id: String,
     pub title: Wording,
@@ -120,7 +119,6 @@ pub enum Extreme {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LessonError {
     /// Line in the lesson file, from 1.
     pub line: u32,
@@ -165,6 +163,7 @@ impl Step {
     ///
     /// # Errors
     /// A switch does not apply.
+    #[cfg(feature = "test-rooms")]
     pub fn scenario_text(&self) -> Result<String, LessonError> {
         Ok(self.design.load(&mut 0)?.text.to_string())
     }
@@ -188,6 +187,7 @@ impl Step {
 
 impl Answer {
     /// Returns the answer's own design, if it has one.
+    #[cfg(feature = "test-rooms")]
     pub fn scenario_text(&self) -> Option<String> {
         Some(self.design.as_ref()?.load(&mut 0).ok()?.text.to_string())
     }

@@ -36,13 +36,11 @@ pub(crate) use comparison::{Change, Comparison, Difference, EditedEnd, compare_e
 pub(crate) use crash_harm::CrashHarm;
 pub use crash_sweep::{CheckOptions, CrashSweep, SweptPoint, kept_in_sweeps};
 pub(crate) use crash_sweep::{EventLimit, RunFaults};
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use design_check::Unfinished;
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
 pub(crate) use design_check::{CrashOutcomes, DesignResult, causes, database_assumptions, probe_faults};
 pub(crate) use doubt::Doubt;
 pub use doubt_kind::DoubtKind;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use event_limit::SweepObstacle;
 pub(crate) use event_limit::events_in_sweep;
 pub(crate) use kept_checks::KeptChecks;
@@ -50,7 +48,6 @@ pub(crate) use kinds::FaultKinds;
 pub use kinds::UnknownFaultKind;
 pub(crate) use sample::Sampling;
 pub(crate) use short_sweep::ShortSweep;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use short_sweep::is_slow_to_sweep;
 pub(crate) use small_copy::SmallCopy;
 pub(crate) use spellings::{misleading_spellings, spelling_notes};
@@ -284,11 +281,6 @@ impl Search {
             true => self.worst.min(Verdict::Unknown),
             false => self.worst,
         }
-    }
-
-    /// Work done so far, in the units of [`Search::advance`].
-    pub fn work_done(&self) -> u64 {
-        self.work
     }
 
     /// Continues for about this amount of work (an event is about ten units) and calls `each` for every combination tried, the empty

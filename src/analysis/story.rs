@@ -6,7 +6,6 @@ mod batches;
 mod decisive;
 mod messages;
 mod steps;
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 mod wrong_total;
 
 use crate::analysis::describe;
@@ -22,7 +21,6 @@ use std::fmt;
 
 pub(crate) use decisive::further_losses;
 pub use decisive::{Breach, BreachKind, Decisive, breaches};
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) use wrong_total::steps_of_wrong_total;
 
 /// Names that a sentence lists before it counts the rest.
@@ -35,13 +33,11 @@ const END: char = '\u{3}';
 
 /// A sentence in pieces, so that names can have the colour of their item.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Caption {
     pub pieces: Vec<CaptionPiece>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CaptionPiece {
     pub text: String,
     /// The item that the piece names.

@@ -81,7 +81,7 @@ pub use counts::PromiseCount;
 pub(crate) use counts::is_owing;
 pub use evidence::{Evidence, QueuedMessage};
 pub use expectation::{unmet_expectation, unmet_expectation_in_sweep};
-pub use label::{entry_name, number_of, number_of_effects, subject_label, subject_name};
+pub use label::{entry_name, number_of_effects, subject_label, subject_name};
 pub(crate) use label::{item_name, singular};
 pub use note::Note;
 pub use outcome::Verdict;
@@ -95,7 +95,6 @@ pub(crate) use subject::shown_key;
 
 pub(crate) use undisturbed::unused_promises;
 pub(crate) use uuid_names::UuidNames;
-pub use wording::nearest_site;
 
 /// Results that do not count against a design.
 #[derive(Clone, Debug, Default)]

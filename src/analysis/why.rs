@@ -61,10 +61,6 @@ pub struct Explanation {
     /// Those of the events that the sentences speak of.
     pub(crate) named: Vec<EventId>,
     /// The tables, queues and outside parties that they name.
-    #[cfg_attr(
-        not(any(target_arch = "wasm32", feature = "test-app")),
-        allow(dead_code, reason = "only the page reads it")
-    )]
     pub(crate) places: Vec<Relation>,
     sentences: Sentences,
     symptoms: Vec<Sentences>,

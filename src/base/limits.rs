@@ -1,4 +1,4 @@
-//! The limits of size, nesting and work. `docs/limits.md` repeats those that users may meet; a test compares it with [`ALL`].
+//! The limits of size, nesting and work. `docs/limits.md` repeats those that users may meet; a test compares it with `ALL`.
 //!
 //! Work is the count of `meter`: instructions, polls, values and the rows that SQL reads; an event costs about 10. The steps of a
 //! statement count its rows, its expressions and the bytes of their texts; 32 steps are one unit of work.
@@ -10,6 +10,7 @@ macro_rules! limits {
         $($(#[$about])* pub const $name: $kind = $value;)*
 
         /// Name and value of each limit.
+        #[cfg(feature = "test-rooms")]
         #[allow(clippy::unnecessary_cast, reason = "the limits have several types")]
         pub const ALL: &[(&str, u64)] = &[$((stringify!($name), $name as u64)),*];
     };

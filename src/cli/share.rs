@@ -173,13 +173,13 @@ impl ShareCommand {
         for source in &self.others {
             match source.load() {
                 Ok((text, design)) => {
-                    designs.push((Some(Rc::from(&*text)), Rc::new(flagged(design, &text, self.language()))))
+                    designs.push((Rc::from(&*text), Rc::new(flagged(design, &text, self.language()))))
                 }
                 Err(error) => unread = unread.or(Some(error)),
             }
         }
         let task = progress::during("Checking", |_| {
-            AnswerTask::finished_among(text, scenario, designs, events_max, self.language())
+            AnswerTask::finished(text, scenario, designs, events_max, self.language())
         });
         let swept = task.answer.sweep.as_ref().map(|sweep| sweep.verdict());
         let holds = task.answer.assessment.verdict.is_healthy() && swept == Some(Verdict::Healthy);
@@ -204,7 +204,7 @@ impl ShareCommand {
         };
         let diagram = progress::during("Drawing", |_| RunDiagram::of(&answer.scenario, events_max, language));
         let (comment, changes) = Comment::new(&answer, task.holding.as_ref(), notes, diagram, link, language);
-        Ok(comment.markdown_with(&changes, language))
+        Ok(comment.markdown(&changes, language))
     }
 
     /// Without a link the result is shared all the same. The reason is returned, and printed as a warning.

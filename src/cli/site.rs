@@ -14,7 +14,7 @@ mod released;
 mod short_answer;
 
 use crate::base::texts::{self, Language};
-pub use crate::catalog::questions::{AnsweringPreset, Question, ShortAnswer, questions};
+pub use crate::catalog::questions::{Question, ShortAnswer, questions};
 use crate::export::link::{page_address, pages_folder};
 use crate::export::share::{Theme, picture};
 use answers::PresetAnswers;
@@ -74,6 +74,7 @@ pub fn files(address: Option<&str>) -> Vec<SiteFile> {
 }
 
 /// Returns the addresses of all pages with the preset that each is about, as `src/cli/site/released.txt` lists them.
+#[cfg(feature = "test-rooms")]
 pub fn addresses() -> Vec<(String, &'static str)> {
     let presets = PresetAnswers::compute();
     let mut addresses = Vec::new();

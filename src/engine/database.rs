@@ -333,13 +333,6 @@ impl Database {
             .collect()
     }
 
-    /// The row locks of a table with their holders, by identity. Updated and deleted rows are locked; inserted rows are not.
-    pub fn locked(&self, table: u16) -> Vec<(u64, SessionId)> {
-        let locks = self.table(table).into_iter().flat_map(|table| table.locks.iter());
-        let holders = locks.flat_map(|(identity, holders)| holders.iter().map(|(session, _)| (*identity, *session)));
-        holders.collect()
-    }
-
     /// The commit log of a table: every committed insert, update and delete.
     ///
     /// The changes of a transaction are logged together at its commit, in the order it made them. A row that it inserted and then

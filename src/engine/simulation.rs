@@ -50,20 +50,20 @@ mod timing;
 pub mod trace;
 mod world;
 
-pub use crate::engine::broker::{GroupState, HeldMessage, Message, TransactionOwner};
+pub use crate::engine::broker::{GroupState, Message, TransactionOwner};
 pub use crate::engine::database::UnmetCondition;
 pub use attempts::Attempts;
 pub(crate) use branch::{Branch, BranchRead, Lookup, MemoryContent};
 pub use explore::{
-    ExplorationControl, ExplorationCounts, ExplorationPlan, ExploredSet, Explorer, KEPT_MAX, Reordering, sweep,
+    ExplorationControl, ExplorationCounts, ExplorationPlan, ExploredSet, Explorer, KEPT_MAX, Reordering,
 };
 pub use history::{ChangedRow, Pass, PassOutcome, RunHistory, StepDetail, UsedStatement};
 pub use injection::{FaultFilter, InjectionSite};
-pub use lineage::{Entry, Lineage, Source, StepSources};
+pub use lineage::{Entry, Lineage, Source};
 pub(crate) use outlook::Outlook;
 pub use run::{EVENTS_MAX, RunInProgress, Trace, beyond_until, end_of, run};
 pub(crate) use run::{Input, end_without};
 pub use start::check;
 pub use timing::backoff;
-pub use world::{Instance, QueueState, Shutdown, TaskId, World};
+pub use world::{Instance, World};
 pub(crate) use world::{RepeatedWork, Repetition};

@@ -143,10 +143,6 @@ impl TimelineColumns {
         self.list.len() as u32
     }
 
-    pub fn is_empty(&self) -> bool {
-        self.list.is_empty()
-    }
-
     pub fn iter(&self) -> impl Iterator<Item = &TimelineColumn> {
         self.list.iter()
     }

@@ -15,7 +15,7 @@ use crate::engine::simulation::Trace;
 use crate::model::program::{Fault, Scenario};
 use serde::Serialize;
 pub use settings::AssumedSettingReport;
-pub use state::{QueueReport, QueuedMessageReport};
+pub use state::QueueReport;
 pub use value::{Entries, Fields};
 
 /// Report of `run`.

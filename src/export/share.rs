@@ -18,7 +18,6 @@ pub use crate::base::xml;
 pub(crate) use answer::flagged_title;
 pub use answer::{Answer, HoldingDesign, with_only_crash};
 pub use comment::{Comment, CommentLink};
-pub(crate) use matrix::flagged_matrix_picture;
 pub use matrix::{CellResult, MatrixPicture, PictureRow, matrix_picture};
 pub use notes::{ChangeNote, DesignNotes, sign};
 pub use picture::{Theme, picture};

@@ -21,13 +21,7 @@ use crate::language;
 use crate::model::program::settings::SkippedDownPart;
 use schema::Schema;
 
-/// Returns the database with its tables. Comments at the end say what was left out or changed.
-pub fn tables(script: &str) -> String {
-    import(script, false).text
-}
-
 /// Translates the lines below a `database`: a script, and tables in the words of the language.
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) fn translated_tables(lines: &str) -> String {
     let statement = |line: &str| match line.trim_start().to_ascii_lowercase() {
         own if own.starts_with("table ") => format!(";create {line}\n"),
@@ -44,7 +38,7 @@ pub(crate) fn translated_tables(lines: &str) -> String {
 }
 
 /// Texts in rows are replaced by harmless ones unless `keeps_values`.
-pub(super) fn import(script: &str, keeps_values: bool) -> Import {
+pub fn tables(script: &str, keeps_values: bool) -> Import {
     let (script, down_parts) = without_down_parts(script);
     let (text, schema) = written(&script, &down_parts, keeps_values);
     Import {

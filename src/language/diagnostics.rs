@@ -81,15 +81,6 @@ impl Diagnostic {
     pub fn text(&self, language: Language) -> String {
         self.problem.text(language)
     }
-
-    /// Alternatives at this place, if they are a list: words as they are written, the rest described.
-    pub fn expected(&self, language: Language) -> Vec<String> {
-        match &self.problem {
-            Problem::Expected { expected, .. } => expected.iter().map(|what| what.text(language)).collect(),
-            Problem::Unknown { known, .. } => known.iter().map(|name| name.to_string()).collect(),
-            _ => Vec::new(),
-        }
-    }
 }
 
 /// `line 4, column 7: …`, in English.
@@ -327,7 +318,6 @@ pub enum Problem {
     ReturnOutsideHandler,
     Recursion(Name),
     HandlerInExpression(Name),
-    NeedsUntil,
     /// `unless` below `at most one`.
     ExcusedAtMostOne,
     /// `unless` below `promise value`.

@@ -19,9 +19,6 @@ pub const FAULT_LINE_WORDS: [&str; 10] = [
     "crash", "stop", "pause", "lose", "refuse", "delay", "down", "cut", "deliver", "reorder",
 ];
 
-/// First words of the fault lines for [`crate::model::program::FaultKind::ALL`].
-pub const FAULT_WORDS: [&str; 8] = ["crash", "stop", "pause", "lose", "refuse", "delay", "down", "cut"];
-
 // --- Parser -----------------------------------------------------------------------------------------------------
 
 /// A fault, from its first word.

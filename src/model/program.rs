@@ -27,7 +27,7 @@ use crate::base::value::{Millis, Name};
 use crate::model::sql::{DatabaseSchema, TableSchema};
 use std::rc::Rc;
 
-pub use design::{Design, one_of_each_design};
+pub use design::Design;
 pub use fault::{
     DURATION_DEFAULT, Fault, FaultKind, FaultLine, FaultLocation, FaultTime, Point, ProcessName, RESTART_DEFAULT, Side,
     StepName, StepVisits,

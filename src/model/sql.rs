@@ -97,6 +97,11 @@ impl DatabaseSchema {
 }
 
 impl TableSchema {
+    /// Makes it equal to the same declaration in other lines.
+    pub(crate) fn forget_lines(&mut self) {
+        self.columns.iter_mut().for_each(|column| column.line = 0);
+    }
+
     /// Gives the values of a new row the forms of their declared types.
     pub(crate) fn give_stored_forms(&self, values: &mut [Value]) {
         for (column, value) in self.columns.iter().zip(values) {

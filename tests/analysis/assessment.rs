@@ -8,7 +8,7 @@ use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
-use crashpoint::model::program::{FindingKind, one_of_each_design};
+use crashpoint::model::program::{Design, FindingKind};
 use std::rc::Rc;
 
 fn assessed_within(text: &str, events_max: u32) -> (Assessment, Vec<String>) {
@@ -329,7 +329,9 @@ fn presets_with_the_same_program_are_stories_of_one_design() {
     let designs = |ids: &str| {
         let preset = |id: &str| support::read(scenarios::find(id).expect("a preset").text);
         let all: Vec<_> = ids.split(' ').map(preset).collect();
-        one_of_each_design(&all).len()
+        let designs = Vec::from_iter(all.iter().map(Design::of));
+        let is_first = |index: &usize| !designs[..*index].contains(&designs[*index]);
+        (0..designs.len()).filter(is_first).count()
     };
     for (ids, count) in [
         ("O3 O5", 1),

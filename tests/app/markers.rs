@@ -234,8 +234,6 @@ fn markers_that_do_not_exist_change_nothing() {
     for message in [
         PageMessage::from(TimelineMessage::RemoveMarker(7)),
         PageMessage::from(TimelineMessage::DragStart(7)),
-        PageMessage::from(TimelineMessage::MoveMarker { marker: 7, point: 0 }),
-        PageMessage::from(TimelineMessage::MoveMarker { marker: 0, point: 99 }),
         PageMessage::from(TimelineMessage::SetSide {
             marker: 7,
             side: Side::Before,

@@ -31,7 +31,7 @@ fn within<T>(work_max: u64, work: impl FnOnce() -> T) -> T {
 fn offers(text: &str) -> Vec<Offer> {
     let mut search = OfferSearch::new(text, &crashpoint::language::parse(text).expect("a scenario"));
     while !search.advance(u64::MAX) {}
-    search.into_offers()
+    search.offers().to_vec()
 }
 
 fn names(offers: &[Offer]) -> Vec<String> {

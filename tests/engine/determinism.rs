@@ -6,8 +6,7 @@
 #[path = "../support/golden.rs"]
 mod golden;
 
-use crashpoint::catalog::scenarios::{self, Preset};
-use crashpoint::engine::simulation::{EVENTS_MAX, Trace, run};
+use crashpoint::preset_traces;
 use std::fmt::Write;
 
 /// The root of the checkout, for the golden file.
@@ -17,16 +16,10 @@ const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
-fn trace(preset: &Preset) -> Trace {
-    let scenario = crashpoint::language::parse(preset.text).expect(preset.id);
-    let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
-    run(&scenario.program, &faults, EVENTS_MAX)
-}
-
 fn hashes() -> String {
     let mut text = String::new();
-    for preset in scenarios::all() {
-        writeln!(text, "{} {}", preset.id, trace(preset).hash()).expect("a String takes everything");
+    for (id, _, hash) in preset_traces() {
+        writeln!(text, "{id} {hash}").expect("a String takes everything");
     }
     text
 }
@@ -43,7 +36,7 @@ fn every_preset_has_the_committed_hash() {
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn two_runs_give_the_same_trace() {
-    for preset in scenarios::all() {
-        assert_eq!(trace(preset).canonical(), trace(preset).canonical(), "{}", preset.id);
+    for ((id, first, _), (_, second, _)) in preset_traces().zip(preset_traces()) {
+        assert_eq!(first, second, "{id}");
     }
 }

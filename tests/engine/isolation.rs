@@ -1,10 +1,11 @@
 //! Isolation levels and two-phase commit in scenarios: write skew, retries after a serialization failure, transactions in doubt.
 
 use crate::support;
+use crate::support::sweep;
 use crashpoint::analysis::verdict::judge;
 use crashpoint::base::value::Value;
 use crashpoint::engine::simulation::trace::{Event, EventKind, StepOutcome};
-use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, Trace, World, run, sweep};
+use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, Trace, World, run};
 use crashpoint::language;
 use crashpoint::model::expression::ErrorClass;
 use crashpoint::model::program::{FindingKind, Scenario};

@@ -1,10 +1,11 @@
 //! Graceful shutdown (`stop`), services that start later (`from`), and `keep` blocks that last as long as their pass.
 
 use crate::support;
+use crate::support::sweep;
 use crate::support::{kinds, run_text, traced};
 use crashpoint::base::value::Millis;
 use crashpoint::engine::simulation::trace::{Event, EventKind};
-use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, Trace, run, sweep};
+use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, Trace, run};
 use crashpoint::model::program::{FaultKind, Relation};
 
 /// Times of the events that `is` accepts.

@@ -3,8 +3,9 @@
 
 use crate::support;
 use crate::support::run_text;
+use crate::support::sweep;
 use crashpoint::engine::simulation::trace::{Ended, EventKind, StepOutcome};
-use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, run, sweep};
+use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, run};
 use crashpoint::language;
 use crashpoint::model::program::{Fault, Point, RESTART_DEFAULT, Relation, Side};
 

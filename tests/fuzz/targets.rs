@@ -57,7 +57,7 @@ pub fn diagram(input: &str) -> bool {
 
 /// A script gives a valid scenario, whose database accepts its rows.
 pub fn script(input: &str) -> bool {
-    let text = import::tables(input);
+    let text = import::tables(input, false).text;
     assert!(load::read(&text).is_ok(), "{text}");
     text.contains("\n  table ")
 }

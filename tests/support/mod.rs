@@ -7,7 +7,7 @@ pub mod sample;
 mod sweeps;
 
 pub use golden::golden;
-pub use sweeps::whole_sweep;
+pub use sweeps::{sweep, whole_sweep};
 
 use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;

@@ -8,7 +8,6 @@ use crate::analysis::translated::capitalised;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::language::outline::Outline;
-use crate::language::parse_interval;
 use crate::model::program::product::Clause;
 use crate::model::program::{Dedupe, Program, Scenario, TriggerKind};
 use std::ops::RangeInclusive;
@@ -154,15 +153,6 @@ impl Number {
     pub fn shown_value(&self, language: Language) -> String {
         let none = || texts::bound_no_value(language).to_owned();
         self.value.map_or_else(none, |value| self.shown(value, language))
-    }
-
-    /// Reads `41s`, `2 min` or a count. Returns `None` for anything that this number cannot be.
-    pub fn parse_value(&self, text: &str) -> Option<i64> {
-        let value = match self.kind.is_count() {
-            true => text.trim().parse().ok().filter(|count| *count <= Scale::COUNT_MAX),
-            false => parse_interval(text),
-        };
-        value.filter(|value| *value >= self.scale.min.min(1))
     }
 
     /// Returns the text with this value. `text` must be the text that the number was found in; only this number may differ.

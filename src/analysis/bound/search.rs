@@ -9,7 +9,7 @@ use super::samples::{OtherChange, Samples, TrialKey};
 use super::scale::{SECOND, TIME_MAX};
 use super::trial::{self, Sample};
 use super::values::Values;
-use super::{Bound, Number, NumberKind, Outcome, Witness};
+use super::{Number, NumberKind, Outcome, Witness};
 use crate::analysis::edits::{Offer, OfferKind, OfferSearch};
 use crate::analysis::search::{DesignCheck, Horizon, Timing, TimingPlan};
 use crate::base::limits::BOUND_REASONS_WORK;
@@ -124,12 +124,6 @@ impl BoundSearch {
             self.work += meter.spent();
         }
         self.stage == BoundStage::Over
-    }
-
-    /// Returns the bound when the search is over.
-    pub fn finish(mut self) -> Bound {
-        while !self.advance(u64::MAX) {}
-        self.bound()
     }
 
     /// Work so far, in the units of [`BoundSearch::advance`].

@@ -24,19 +24,10 @@ pub fn event(event: &Event, program: &Program, faults: &[Fault], language: Langu
     )
 }
 
-/// Like [`event`], but the handlers of a `receive … parallel` have numbers.
-pub fn event_with_handler(trace: &Trace, event: &Event, faults: &[Fault], language: Language) -> String {
-    in_trace(trace, event, faults, &|_, number| number.to_string(), language)
-}
-
-fn in_trace(
-    trace: &Trace,
-    event: &Event,
-    faults: &[Fault],
-    name: &dyn Fn(u16, u64) -> String,
-    language: Language,
-) -> String {
-    let said = sentence((event, handler(trace, event)), &trace.program, faults, name, language);
+/// Like [`event`], but messages have the names that their sender gave them, and the handlers of a `receive … parallel` have numbers.
+pub fn event_in(trace: &Trace, event: &Event, faults: &[Fault], language: Language) -> String {
+    let name = |queue, number| message_name(trace, queue, number);
+    let said = sentence((event, handler(trace, event)), &trace.program, faults, &name, language);
     // A poll that fails before it has found a row has no event of its own.
     let is_idle = |own: &&Event| matches!(own.kind, EventKind::Idle { .. }) && own.instance == event.instance;
     let poll = trace
@@ -66,12 +57,6 @@ fn handler(trace: &Trace, event: &Event) -> Option<usize> {
     let mut simultaneous = trace.events[first..].iter().take_while(|other| other.at == event.at);
     let index = first + simultaneous.position(|other| std::ptr::eq(other, event))?;
     trace.handler_of(u32::try_from(index).ok()?).filter(|_| !is_of_process)
-}
-
-/// Like [`event_with_handler`], but messages have the names that their sender gave them.
-pub fn event_in(trace: &Trace, event: &Event, faults: &[Fault], language: Language) -> String {
-    let name = |queue, number| message_name(trace, queue, number);
-    in_trace(trace, event, faults, &name, language)
 }
 
 /// Returns the [`key_or_first_value`] of a message; without any, its number in the queue.

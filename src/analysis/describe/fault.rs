@@ -13,7 +13,6 @@ pub fn fault(fault: &Fault, program: &Program, language: Language) -> String {
 }
 
 /// As [`fault`], with the steps as a fault line names them: "Relay crashes after publish-events".
-#[cfg(all(not(target_arch = "wasm32"), feature = "cli"))]
 pub(crate) fn fault_by_name(fault: &Fault, program: &Program) -> String {
     sentence(fault, program, Language::En, true)
 }

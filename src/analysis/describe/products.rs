@@ -95,19 +95,7 @@ pub(crate) fn setting_notes(
     (0..).zip(&scenario.program.brokers).filter_map(sentences).collect()
 }
 
-/// "Assumes a visibility timeout of 30 s."; empty if the run assumes no default.
-pub fn assumed_names(scenario: &Scenario, length: Millis, language: Language) -> String {
-    default_names(
-        &Vec::from_iter(
-            settings::assumed(scenario, length)
-                .iter()
-                .map(|assumed| assumed.default),
-        ),
-        language,
-    )
-}
-
-pub(crate) fn default_names(defaults: &[&ProductDefault], language: Language) -> String {
+pub fn default_names(defaults: &[&ProductDefault], language: Language) -> String {
     let mut phrases: Vec<&str> = Vec::new();
     for default in defaults {
         let key = default

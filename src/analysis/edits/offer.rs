@@ -50,7 +50,6 @@ impl OfferKind {
 
 /// A changed text, with everything that its checks showed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Offer {
     pub kind: OfferKind,
     /// Names of the edits. A choice begins with `perhaps-twice` or `perhaps-never`.

@@ -16,7 +16,7 @@ pub(super) mod vetoes;
 pub(super) mod witnesses;
 
 /// For tests: the names of all rules of order.
-#[cfg(feature = "test-app")]
+#[cfg(feature = "test-rooms")]
 pub fn ranking_rule_names() -> Vec<&'static str> {
     preferences::names().chain(rank::names()).collect()
 }

@@ -139,7 +139,6 @@ impl OfferSearch {
     }
 
     /// The search for a design that keeps its promises, and has a doubt with a run.
-    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn for_doubts(text: &str, scenario: &Rc<Scenario>, kept: &KeptChecks) -> OfferSearch {
         OfferSearch::with_sweeper(text, scenario, Sweeper::with_doubts(kept, text, scenario))
     }
@@ -260,7 +259,6 @@ impl OfferSearch {
     }
 
     /// "outbox + inbox", if an edited text is under examination.
-    #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
     pub(crate) fn examined(&self, language: Language) -> Option<String> {
         if self.examined.is_empty() {
             return None;
@@ -269,7 +267,6 @@ impl OfferSearch {
     }
 
     /// True if a limit has left texts unchecked.
-    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn is_cut(&self) -> bool {
         self.is_cut || self.halt.is_some() || !self.unchecked.is_empty()
     }
@@ -277,10 +274,6 @@ impl OfferSearch {
     /// The offers so far, the best first. A design that holds has none.
     pub fn offers(&self) -> &[Offer] {
         self.findings.as_ref().map_or(&[], |findings| &findings.offers)
-    }
-
-    pub fn into_offers(self) -> Vec<Offer> {
-        self.findings.map_or_else(Vec::new, |findings| findings.offers)
     }
 
     /// The sentence above or instead of the offers, after the search: why there is no repair, or why every repair has a condition.

@@ -220,6 +220,12 @@ impl SwitchKind {
 }
 
 impl Switch {
+    /// The line that it is about, from 1.
+    #[cfg(feature = "test-rooms")]
+    pub fn line(&self) -> u32 {
+        self.line
+    }
+
     /// `None` if the site has no valid choice but the current one.
     fn at(site: &Site<'_>, version: &Version) -> Option<Switch> {
         let choice = |(name, result): (String, Version)| Choice {
@@ -246,11 +252,6 @@ impl Switch {
     /// `ack:Payment`; `ack:Payment.2` for the second one in a service. It is the same for all its choices.
     pub fn key(&self) -> String {
         self.key.clone()
-    }
-
-    /// The line that it is about, from 1.
-    pub fn line(&self) -> u32 {
-        self.line
     }
 
     /// "Ack", or "Ack (Payment)" if there are two or the system is large.

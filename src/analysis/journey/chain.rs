@@ -9,7 +9,6 @@ use crate::model::program::routes::Routes;
 use crate::model::program::{FindingKind, Relation, TriggerKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ChainLink {
     pub relation: Relation,
     pub count: usize,

@@ -11,7 +11,6 @@ use std::collections::BTreeSet;
 
 /// One arrow between the instance of an event and an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Hop {
     pub event: EventId,
     pub entry: Entry,

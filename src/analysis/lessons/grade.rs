@@ -28,7 +28,6 @@ pub enum Standing {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Grade {
     pub standing: Standing,
     /// The headline: "Not quite. Order 1003 …"
@@ -47,7 +46,6 @@ pub struct Grade {
 
 /// A run and a place in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Scene {
     /// A complete scenario.
     pub text: String,
@@ -57,7 +55,6 @@ pub struct Scene {
 
 /// The right answer of a step, or one of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Solution {
     /// Index of the true answer of a bet.
     pub answer: Option<usize>,

@@ -44,7 +44,6 @@ pub struct Repair {
 
 /// A named change of an exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ChangeOption {
     pub id: &'static str,
     pub label: String,

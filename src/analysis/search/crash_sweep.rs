@@ -395,12 +395,6 @@ impl CrashSweep {
         }
     }
 
-    /// Returns the result of a crash at a point, by either of its names.
-    pub fn at(&self, point: &Point) -> Option<&SweptPoint> {
-        let is_there = |swept: &&SweptPoint| swept.point == *point || swept.also.as_ref() == Some(point);
-        self.points.iter().find(is_there)
-    }
-
     /// Returns the number of crash points that hold, and of those that were tried: "4 of 5 crash points hold".
     pub fn holding(&self) -> (usize, usize) {
         let is_tried = |swept: &&SweptPoint| self.short.as_ref().is_none_or(|short| short.tries(&swept.point));

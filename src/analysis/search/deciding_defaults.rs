@@ -86,7 +86,6 @@ impl DecidingDefaults {
     }
 
     /// Returns the defaults that were found, and those that a limit has kept from being ruled out.
-    #[cfg(not(target_arch = "wasm32"))]
     pub fn all_possible(mut self) -> Vec<&'static ProductDefault> {
         while !self.advance(u64::MAX) {}
         self.found.append(&mut self.undecided);

@@ -41,7 +41,6 @@ pub(crate) use outcomes::CrashOutcomes;
 pub(crate) use probe_plan::probe_faults;
 pub(crate) use second_item::causes;
 pub(crate) use summary::DesignResult;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use summary::Unfinished;
 pub use variant::{Circumstance, DesignFailure};
 
@@ -237,14 +236,9 @@ impl DesignCheck {
         self
     }
 
-    /// Also tries every crash point with other timings and with a second item. `text` is that of the scenario.
-    pub fn with_variations(self, text: &str) -> DesignCheck {
-        self.with_variations_of(text, text)
-    }
-
-    /// As [`DesignCheck::with_variations`] for an edited text. The original decides whether a second item can be made, so that an edit that
-    /// fails with a second item is still tested with one.
-    pub(crate) fn with_variations_of(self, text: &str, original: &str) -> DesignCheck {
+    /// Also tries every crash point with other timings and with a second item. `text` is that of the scenario, and may be an edit of
+    /// `original`. The original decides whether a second item can be made, so that an edit that fails with one is still tested with one.
+    pub fn with_variations(self, text: &str, original: &str) -> DesignCheck {
         let plan = TimingPlan {
             moves_inputs: true,
             ..TimingPlan::coarse(limits::TIMING_WORK)

@@ -69,7 +69,6 @@ pub(crate) fn events_in_sweep(scenario: &Scenario, faults: &[Fault], events_max:
 
 impl SweepObstacle {
     /// True if the run repeats the same work for ever.
-    #[cfg(not(target_arch = "wasm32"))]
     pub fn repeats(&self) -> bool {
         matches!(self.reason, Endlessness::Repeats(_))
     }

@@ -61,7 +61,6 @@ impl ShortSweep {
 }
 
 /// True if a crash at each crash point of this run takes seconds.
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn is_slow_to_sweep(trace: &Trace) -> bool {
     sweep_events(trace) > WHOLE_ENDLESS_SWEEP_EVENTS
 }

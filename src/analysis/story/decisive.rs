@@ -13,7 +13,6 @@ use crate::model::program::{FindingKind, PromiseScope, Relation, Scenario};
 const FINDINGS_MAX: usize = 24;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Decisive {
     /// The decisive event of the explanation: the cause of the worst finding, or the step that saves a healthy run.
     pub cause: Option<EventId>,
@@ -86,7 +85,6 @@ impl Decisive {
     }
 
     /// True if every entry that the result counts is there after this many events.
-    #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
     pub(crate) fn has_counted_all(trace: &Trace, assessment: &Assessment, happened: u32) -> bool {
         counted_events(trace, assessment)
             .flatten()
@@ -128,7 +126,6 @@ fn counted_relations(count: &PromiseCount) -> Vec<(Relation, bool)> {
 
 /// A place where a broken promise shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Breach {
     pub kind: BreachKind,
     pub finding: FindingKind,

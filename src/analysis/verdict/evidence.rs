@@ -30,8 +30,6 @@ pub trait Evidence {
             _ => Err(Failure::new(ErrorClass::Error, "parameters are not supported")),
         }
     }
-    /// True if a request still waits for a lock or a reply, or a prepared transaction for its commit.
-    fn has_waiting_request(&self) -> bool;
     /// The rows and messages that a service still tries to process.
     fn attempts(&self, program: &Program) -> Attempts;
 }

@@ -39,8 +39,6 @@ pub enum Note {
     FailedSelect { line: u32, failure: Failure },
     /// The run was stopped because the statement in this line reached the limit of steps.
     StatementStopped { line: u32 },
-    /// Never produced; replaced by [`Note::Repeats`].
-    Redelivered { queue: u16, deliveries: u32 },
     /// Work fails or is done again without an end, in the run or after its `until`. At a limit also the line that has run most often.
     Repeats(Box<Repetition>),
     /// All promises hold at `until`, but this one is broken when the run lasts until the time `by`.

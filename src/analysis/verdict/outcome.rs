@@ -1,6 +1,5 @@
 //! The verdict on a run: one of five.
 
-use super::Finding;
 use crate::model::program::FindingKind;
 use std::fmt;
 
@@ -72,12 +71,6 @@ impl Verdict {
             Verdict::Unknown => '…',
             Verdict::Healthy => '✓',
         }
-    }
-
-    /// Returns the verdict for the worst finding, without the other rules of [`super::assess`].
-    #[doc(hidden)]
-    pub fn of(worst: Option<&Finding>) -> Verdict {
-        worst.map_or(Verdict::Healthy, |finding| Verdict::Broken(finding.kind))
     }
 
     /// True only for [`Verdict::Healthy`].

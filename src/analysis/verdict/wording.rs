@@ -16,8 +16,7 @@ use crate::model::program::{
 
 impl Verdict {
     /// "Lost", "Not hit".
-    #[doc(hidden)]
-    pub fn word(self, language: Language) -> &'static str {
+    pub(crate) fn word(self, language: Language) -> &'static str {
         match self {
             Verdict::Broken(kind) => describe::finding_kind(kind, language),
             Verdict::Healthy => texts::verdict_healthy(language),
@@ -248,7 +247,6 @@ impl Note {
             | Note::NothingToCheck(_) => verdict == Verdict::NothingPromised,
             Note::Stopped
             | Note::StatementStopped { .. }
-            | Note::Redelivered { .. }
             | Note::InProgress(_)
             | Note::Repeats(_)
             | Note::BrokenLater { .. } => verdict == Verdict::Unknown,
@@ -272,7 +270,7 @@ impl Note {
         let fault = |index: &usize| faults.get(*index).map(ToString::to_string).unwrap_or_default();
         match self {
             Note::NoPromise => texts::note_no_promise(language).to_owned(),
-            Note::Stopped | Note::Redelivered { .. } => texts::note_stopped(language).to_owned(),
+            Note::Stopped => texts::note_stopped(language).to_owned(),
             Note::StatementStopped { line } => {
                 texts::note_statement_stopped(language, &texts::grouped(limits::STATEMENT_STEPS, language), line)
             }

@@ -57,13 +57,6 @@ impl Evidence for World {
         self.database(database).select(select, &scope)
     }
 
-    fn has_waiting_request(&self) -> bool {
-        !World::lock_waits(self).is_empty()
-            || self.has_overdue_request()
-            || self.in_doubt().next().is_some()
-            || self.brokers_in_doubt().next().is_some()
-    }
-
     fn attempts(&self, program: &Program) -> Attempts {
         World::attempts(self, program)
     }

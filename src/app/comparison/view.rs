@@ -14,7 +14,7 @@ mod matrix;
 mod strips;
 
 pub use columns::{COSTS, DesignColumn, cost_names};
-pub use matrix::{CrashMatrix, MatrixCell, MatrixGroup, MatrixPlace, MatrixRow, matrix_picture, matrix_table};
+pub use matrix::{CrashMatrix, MatrixCell, MatrixPlace, MatrixRow, matrix_picture, matrix_table};
 
 /// Curves in one chart at most; more cannot be told apart.
 const CURVES_MAX: usize = 6;

@@ -16,7 +16,7 @@ mod queues;
 mod shapes;
 mod tables;
 
-pub use brokers::{BrokerChoice, BrokerNote, BrokerRule, BrokerView, BrokersView, DocumentPage, brokers};
+pub use brokers::{BrokerChoice, BrokerNote, BrokerView, BrokersView, DocumentPage, brokers};
 pub use shapes::{
     DataView, MessagePlace, ProcessState, ProcessView, QueueMessage, QueueView, RowChange, TableCell, TableRow,
     TableView,

@@ -120,7 +120,12 @@ fn add_search(context: &ViewContext<'_>, search: &StartedSearch, view: &mut Faul
     view.is_outdated = search.is_outdated;
     view.answer = answer(context, search).unwrap_or_default();
     view.verdict = match search.answer {
-        Some(SearchResult::Broken(_)) => Some(Verdict::of(search.finding.as_ref())),
+        Some(SearchResult::Broken(_)) => Some(
+            search
+                .finding
+                .as_ref()
+                .map_or(Verdict::Healthy, |finding| Verdict::Broken(finding.kind)),
+        ),
         Some(SearchResult::None { verdict, .. }) => Some(verdict),
         Some(SearchResult::Tried { .. } | SearchResult::OutOfWork | SearchResult::OutOfMemory) | None => None,
     };

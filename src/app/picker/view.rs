@@ -16,7 +16,7 @@ mod picker;
 mod stories;
 
 pub use heading::PresetChange;
-pub use notices::{NoticeAction, NoticeSeverity, NoticeView, notices};
+pub use notices::{NoticeSeverity, NoticeView, notices};
 pub use picker::picker;
 pub use stories::{PresetButton, Stories};
 

@@ -22,7 +22,7 @@ use std::rc::Rc;
 pub use card::{CardAction, CardHold, VerdictView, verdict};
 pub use cause::CauseSentence;
 pub use design::DesignView;
-pub use promises::{PromiseLine, PromiseView};
+pub use promises::PromiseLine;
 pub use room::{CardRoom, first_count, room, shown_links};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,13 +60,6 @@ pub struct OfferView {
 }
 
 impl FindingsView {
-    /// The explanation of the worst finding, or of a healthy run.
-    pub fn conclusion(&self) -> &str {
-        let survived = self.survived.as_ref().map(|survived| &survived.conclusion);
-        let worst = self.list.first().map(|finding| &finding.conclusion);
-        worst.or(survived).map_or("", String::as_str)
-    }
-
     /// The finding whose chain is open.
     pub fn open(&self) -> Option<&FindingView> {
         self.list.get(self.selected)

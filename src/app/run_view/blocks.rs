@@ -5,10 +5,9 @@ use crate::analysis::describe::event_table::event_row;
 use crate::app::run_view::ViewContext;
 use crate::base::sorting::SharedSort;
 
-use crate::base::value::Value;
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::model::expression::ErrorClass;
-use crate::model::program::{Instruction, Program, Relation, Request, TransactionAction};
+use crate::model::program::{Instruction, Program, Request, TransactionAction};
 use crate::model::sql::Statement;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,21 +74,6 @@ fn kind_of(request: &Request) -> StepKind {
     }
 }
 
-/// The short form of an event in a comparison: its sign or the verb of its step, and what it is about. Both can be empty.
-pub fn short_form<'a>(context: &'a ViewContext<'_>, event: &Event) -> (&'a str, String) {
-    let row = event_row(&event.kind);
-    let (label, rest) = step_words(context, event).unwrap_or((row.sign, ""));
-    let detail = match (&event.kind, event.kind.message()) {
-        (_, Some((queue, message))) => message_id(context, queue, message),
-        (EventKind::Followed { position: number, .. } | EventKind::Rebalanced { generation: number, .. }, _) => {
-            format!("#{number}")
-        }
-        (EventKind::Restart | EventKind::PassFailed { .. }, _) => (row.name)(context.language).to_owned(),
-        _ => rest.to_owned(),
-    };
-    (label, detail)
-}
-
 /// The verb of an event's step, and the rest of the step's name.
 pub fn step_words<'a>(context: &'a ViewContext<'_>, event: &Event) -> Option<(&'a str, &'a str)> {
     let (EventKind::Step { step, .. } | EventKind::Buffered { step, .. } | EventKind::GaveUp { step, .. }) = event.kind
@@ -143,15 +127,4 @@ pub fn event_class(event: &Event) -> BlockClass {
         EventKind::Step { outcome, .. } => class(outcome, StepKind::Other),
         kind => event_row(kind).class,
     }
-}
-
-/// Id of a message; its number if it has none.
-pub fn message_id(context: &ViewContext<'_>, queue: u16, message: u32) -> String {
-    let facts = context.run.trace.last.facts(Relation::Queue(queue));
-    // A queue numbers its messages from 1 in the sequence it accepted them; a message that was moved here may be another's.
-    let found = message.checked_sub(1).and_then(|index| facts.get(index as usize));
-    let found = found.filter(|fact| fact.identity == u64::from(message));
-    let found = found.or_else(|| facts.iter().find(|fact| fact.identity == u64::from(message)));
-    let id = found.and_then(|fact| fact.row.get("id").filter(|id| **id != Value::Null).cloned());
-    id.map_or_else(|| format!("#{message}"), |id| id.to_string())
 }

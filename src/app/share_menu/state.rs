@@ -130,11 +130,9 @@ fn task(session: &Session) -> AnswerTask {
         scenario: loaded.current_scenario(),
         trace: loaded.run.trace.clone(),
         assessment: loaded.run.assessment.clone(),
-        undisturbed: loaded.undisturbed.clone(),
-        columns: loaded.run.columns.clone(),
         sweep: None,
     };
-    AnswerTask::among(
+    AnswerTask::new(
         answer,
         AnswerTask::variants(&loaded.scenario),
         Some(&session.checks),
@@ -156,7 +154,7 @@ impl SharedResult {
         let (comment, below) = Comment::new(answer, task.holding.as_ref(), notes, diagram, link, language);
         let changes: Vec<ChangeNote> = made.into_iter().chain(below).collect();
         SharedResult {
-            markdown: comment.markdown_with(&changes, language),
+            markdown: comment.markdown(&changes, language),
             comment,
             changes,
         }

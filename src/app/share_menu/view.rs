@@ -5,7 +5,7 @@ use super::state::{Pane, ShareMenuState, SharedResult};
 use crate::app::core::session::{NoticeKind, Session};
 use crate::base::texts;
 use crate::export::share::xml::escaped;
-use crate::export::share::{MatrixPicture, Theme, flagged_matrix_picture, flagged_title};
+use crate::export::share::{MatrixPicture, Theme, flagged_title, matrix_picture};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -59,8 +59,7 @@ pub fn view(
             .as_ref()
             .map(|drawings| drawings.pictures[theme as usize].clone())
     };
-    let matrix =
-        matrix().map(|(matrix, is_draft)| flagged_matrix_picture(&matrix, is_draft, theme, session.language).into());
+    let matrix = matrix().map(|(matrix, is_draft)| matrix_picture(&matrix, is_draft, theme, session.language).into());
     let language = session.language;
     // The menu covers the notice.
     let is_link_refused = !session.copied

@@ -97,6 +97,7 @@ pub struct Pin {
 
 impl Sheet {
     /// `resting` is the sheet as it was before a drag.
+    #[cfg(feature = "test-rooms")]
     pub fn of(timeline: &Timeline, room: TimelineRoom, resting: Option<&Sheet>) -> Sheet {
         let resting = resting.filter(|_| timeline.dragging).map(|sheet| &*sheet.grid);
         let grid = match resting {

@@ -34,10 +34,6 @@ pub enum TimelineMessage {
         marker: Option<MarkerId>,
         part: String,
     },
-    MoveMarker {
-        marker: MarkerId,
-        point: usize,
-    },
     /// The non-drag control: `true` = later, `false` = earlier.
     NudgeMarker {
         marker: MarkerId,

@@ -47,7 +47,6 @@ pub fn update(state: &mut TimelineState, message: TimelineMessage, session: &Ses
             }
             _ => Vec::new(),
         },
-        TimelineMessage::MoveMarker { marker, point } => move_to(state, session, marker, point),
         TimelineMessage::NudgeMarker { marker, later } => nudge(state, session, marker, if later { 1 } else { -1 }),
         TimelineMessage::Key { marker, key } => press(state, session, marker, key),
         TimelineMessage::SetFaultFilter(filter) => set_fault_filter(state, session, filter),

@@ -38,7 +38,7 @@ mod transactions;
 
 pub use fault_filter::{FaultFilterOption, FaultFilterView};
 pub use item_chips::{ItemChip, ItemChips};
-pub use menu::{MarkerMenu, MenuEntry, MenuGroup, menu};
+pub use menu::{MarkerMenu, MenuEntry, menu};
 pub use shapes::{
     ArrowKind, Bar, BarKind, BlockForm, ColumnShape, Head, Lane, LaneArrow, LaneKind, LaneNote, LanePass, LaneSpan,
     Marker, NotReached, PassRole, SpanKind, StepBlock, Timeline, TimelineMoment, Track, TransactionBand,

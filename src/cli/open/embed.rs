@@ -32,10 +32,10 @@ pub fn table(out: &Path) -> Result<String, Vec<String>> {
     rows(&folder).map_err(|error| vec![format!("{}: {error}", folder.display())])
 }
 
-/// Tests and lints are debug builds with the feature `test-app`. They need no page in the program.
+/// Tests and lints are debug builds with the feature `test-rooms`. They need no page in the program.
 fn is_wanted() -> bool {
     let is = |name: &str, value: &str| env::var(name).is_ok_and(|found| found == value);
-    let is_for_tests = is("CARGO_FEATURE_TEST_APP", "1") && is("PROFILE", "debug");
+    let is_for_tests = is("CARGO_FEATURE_TEST_ROOMS", "1") && is("PROFILE", "debug");
     is("CARGO_FEATURE_PAGE", "1") && !is_for_tests && !is("TARGET", TARGET)
 }
 

@@ -172,10 +172,6 @@ impl Queue {
         }
     }
 
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
-    }
-
     /// True for a ready message that waits for an earlier message of its group.
     pub fn is_held_back(&self, message: u32) -> bool {
         self.ready.is_held_back(message)

@@ -32,12 +32,13 @@ pub struct Attempts {
 }
 
 impl Attempts {
-    pub fn add_message(&mut self, queue: u16, number: u64) {
-        self.messages.insert((queue, number));
-    }
-
+    #[cfg(feature = "test-rooms")]
     pub fn add_row(&mut self, database: u16, table: u16, identity: u64) {
         self.rows.insert((database, table, identity));
+    }
+
+    pub fn add_message(&mut self, queue: u16, number: u64) {
+        self.messages.insert((queue, number));
     }
 
     pub fn has_row(&self, database: u16, table: u16, identity: u64, row: &Row) -> bool {

@@ -10,11 +10,9 @@
 mod branch;
 mod footprint;
 mod partial_order;
-mod sweep;
 mod visited;
 
 pub use partial_order::Reordering;
-pub use sweep::sweep;
 pub use visited::KEPT_MAX;
 
 use super::fingerprint::FactsFingerprint;

@@ -39,7 +39,7 @@ impl Kernel<'_> {
             self.world.broker.auto_commit(queue, id, events);
         }
         let broker = &mut self.world.broker;
-        broker.join_with(&program.queues, (queue, group), id, rules, events);
+        broker.join(&program.queues, (queue, group), id, rules, events);
         self.schedule_auto_commit(id, queue);
     }
 

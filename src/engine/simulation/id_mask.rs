@@ -160,7 +160,6 @@ impl World {
     }
 
     /// True if the watch has taken work with different ids for the same.
-    #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
     pub(crate) fn has_masked_ids(&self) -> bool {
         self.mask().is_some_and(|mask| mask.used_at.is_some())
     }

@@ -44,7 +44,6 @@ pub struct Source {
 
 /// The entries behind a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StepSources {
     /// Entries that its arguments were computed from.
     pub arguments: Vec<Source>,

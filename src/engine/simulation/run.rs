@@ -118,11 +118,6 @@ impl RunInProgress {
         self.ended.is_some()
     }
 
-    /// Work so far, in the unit of [`RunInProgress::advance`].
-    pub fn work_done(&self) -> u64 {
-        self.world.work_done()
-    }
-
     pub fn events(&self) -> u32 {
         self.world.events
     }

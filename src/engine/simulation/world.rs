@@ -24,7 +24,6 @@ pub(crate) use watch::{RepeatedWork, Repetition};
 
 use super::agenda::{Agenda, AgendaEntry};
 use super::outside::OutsideState;
-use super::timing::TIMEOUT;
 use super::trace::{InstanceId, Party};
 use crate::base::copy_on_write::CopyOnWrite;
 use crate::base::fact::{EventId, Fact, Log};
@@ -262,21 +261,6 @@ impl World {
     /// True also without faults.
     pub fn last_fault_has_struck(&self) -> bool {
         self.struck.last().is_none_or(Option::is_some)
-    }
-
-    /// True if a request has had no reply for longer than the usual timeout.
-    pub fn has_overdue_request(&self) -> bool {
-        let hangs = |task: &RunningTask| {
-            let is_unanswered = |sent: &&SentRequest| match task.state {
-                TaskState::InFlight => true,
-                TaskState::Answered => sent.unanswered,
-                _ => false,
-            };
-            let asked = task.request.as_ref().filter(is_unanswered);
-            let asked = asked.filter(|sent| !matches!(sent.payload, Payload::Sleep(_)));
-            asked.is_some_and(|sent| self.now - sent.sent_at >= TIMEOUT)
-        };
-        self.tasks.values().any(hangs)
     }
 
     /// Matching tasks, ordered by instance and trigger, not by the time of their start.

@@ -2,10 +2,8 @@
 
 use super::TimelineColumns;
 use crate::analysis::excerpt::{Excerpt, ItemRun};
+use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::Event;
-use crate::engine::simulation::{self, Trace};
-use crate::model::program::Program;
-use std::rc::Rc;
 
 /// The run without faults.
 #[derive(Debug, Default)]
@@ -19,10 +17,6 @@ pub struct UndisturbedRun {
 }
 
 impl UndisturbedRun {
-    pub fn of(program: &Rc<Program>, events_max: u32) -> UndisturbedRun {
-        UndisturbedRun::from(&simulation::run(program, &[], events_max))
-    }
-
     pub(crate) fn of_excerpt(excerpt: &Excerpt, run: ItemRun<'_>) -> UndisturbedRun {
         UndisturbedRun {
             excerpt: Some(excerpt.clone()),

@@ -5,7 +5,6 @@ use crate::model::program::{Scenario, settings};
 use serde::Serialize;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct AssumedSettingReport {
     pub broker: String,
     /// The name behind `like`.

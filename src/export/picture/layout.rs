@@ -45,7 +45,6 @@ pub(super) const SERVICE_PADDING: i32 = 10;
 pub(super) const MORE: i32 = 20;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Frame {
     pub x: i32,
     pub y: i32,
@@ -81,7 +80,6 @@ pub(super) struct PlacedNode {
 
 /// The places of all boxes and wires in one width.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Layout {
     /// More than was asked for only if the narrowest boxes do not fit side by side.
     pub width: i32,

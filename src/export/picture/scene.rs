@@ -17,7 +17,6 @@ use std::collections::{BTreeMap, BTreeSet};
 const LOOK_AHEAD: usize = 400;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Scene {
     pub moment: Moment,
     pub stores: BTreeMap<Relation, Contents>,
@@ -31,7 +30,6 @@ pub struct Scene {
 
 /// The rows of a table, the messages of a queue, or the calls to an outside party.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Contents {
     /// The lines that matter most, in the order of their entries.
     pub lines: Vec<Line>,
@@ -43,7 +41,6 @@ pub struct Contents {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Line {
     pub key: String,
     pub detail: String,
@@ -100,7 +97,6 @@ pub(super) struct InstanceState {
 
 /// The thing that the event at the play head moves along a wire.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Motion {
     pub instance: InstanceId,
     pub(super) target: WireTarget,

@@ -9,7 +9,6 @@ use crate::analysis::why;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::{Trace, run};
-use crate::export::columns::{TimelineColumns, UndisturbedRun};
 use crate::export::title::{self, Title};
 use crate::language::edit;
 use crate::model::draft::Draft;
@@ -26,9 +25,6 @@ pub struct Answer {
     pub scenario: Rc<Scenario>,
     pub trace: Trace,
     pub assessment: Assessment,
-    /// The run without faults.
-    pub undisturbed: Rc<UndisturbedRun>,
-    pub columns: TimelineColumns,
     /// One crash at each crash point; `None` if that would take too long.
     pub sweep: Option<CrashSweep>,
 }
@@ -51,7 +47,6 @@ impl Answer {
     }
 
     /// As [`Answer::of`]. The search for doubts is left out where the catalog knows that it finds none.
-    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn of_preset(preset: &crate::catalog::scenarios::Preset, scenario: Scenario, events_max: u32) -> Answer {
         if crate::catalog::scenarios::has_doubt(preset.id) {
             return Answer::of(preset.text, scenario, events_max);
@@ -119,12 +114,9 @@ impl Answer {
     pub(super) fn judged(text: String, scenario: Rc<Scenario>, events_max: u32) -> Answer {
         let faults = faults(&scenario);
         let trace = run(&scenario.program, &faults, events_max);
-        let undisturbed = UndisturbedRun::of(&scenario.program, events_max);
         Answer {
             text,
             assessment: verdict::assess(&scenario, &faults, &trace.last, trace.ended),
-            columns: undisturbed.columns_of(&trace.events),
-            undisturbed: Rc::new(undisturbed),
             scenario,
             trace,
             sweep: None,
@@ -243,13 +235,6 @@ impl Answer {
 }
 
 impl HoldingDesign {
-    /// The first of these designs that holds at every crash point.
-    pub fn first(designs: &[Rc<Scenario>], events_max: u32, language: Language) -> Option<HoldingDesign> {
-        let holding =
-            |scenario: &Rc<Scenario>| HoldingDesign::checked(scenario, &check(scenario, events_max).finish(), language);
-        designs.iter().find_map(holding)
-    }
-
     /// The design, if it has crash points and holds at all of them.
     pub(super) fn checked(scenario: &Scenario, check: &DesignCheck, language: Language) -> Option<HoldingDesign> {
         let points = check.count().filter(|_| check.verdict().is_healthy())?.points;

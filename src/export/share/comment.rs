@@ -99,12 +99,8 @@ impl Comment {
         self
     }
 
-    pub fn markdown(&self, language: Language) -> String {
-        self.markdown_with(&[], language)
-    }
-
     /// The comment with a change that was made at its top, and the other notes in front of the link.
-    pub fn markdown_with(&self, changes: &[ChangeNote], language: Language) -> String {
+    pub fn markdown(&self, changes: &[ChangeNote], language: Language) -> String {
         let head = format!("**{}** · {}", escaped(&self.verdict), escaped(&self.title));
         let diagram = fenced("mermaid", self.diagram.text().trim_end());
         let link = match &self.link {

@@ -5,7 +5,6 @@ use crate::model::program::FaultKind;
 pub const CHECK: &str = "M3 8.5 6.5 12 13 4.5";
 pub const CROSS: &str = "M4 4l8 8M12 4l-8 8";
 pub const QUESTION: &str = "M5.5 6a2.5 2.5 0 1 1 3.6 2.2C8.3 8.7 8 9 8 10M8 12.8v.1";
-pub const RESTART: &str = "M12.5 5A5.2 5.2 0 1 0 13.2 8M13 2.2V5.2H10";
 
 /// The icon of a fault.
 pub fn fault(kind: FaultKind) -> &'static str {

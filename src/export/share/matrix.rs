@@ -40,18 +40,9 @@ pub enum CellResult {
     Tried(Verdict),
 }
 
-/// Returns an SVG file of 1280 × 720 units. If there are too many columns, those where every design holds are left out first.
-pub fn matrix_picture(matrix: &MatrixPicture, theme: Theme, language: Language) -> String {
-    flagged_matrix_picture(matrix, false, theme, language)
-}
-
-/// The same, in grey if one of the designs is a draft.
-pub(crate) fn flagged_matrix_picture(
-    matrix: &MatrixPicture,
-    is_draft: bool,
-    theme: Theme,
-    language: Language,
-) -> String {
+/// Returns an SVG file of 1280 × 720 units, in grey if one of the designs is a draft. If there are too many columns, those where every
+/// design holds are left out first.
+pub fn matrix_picture(matrix: &MatrixPicture, is_draft: bool, theme: Theme, language: Language) -> String {
     let title = texts::share_matrix(language);
     let mut drawing = Drawing::new(theme.colours_of(is_draft), title, "");
     let colours = drawing.colours;

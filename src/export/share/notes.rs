@@ -10,7 +10,6 @@ use crate::base::xml;
 const LINES_MAX: usize = 400;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DesignNotes {
     /// "Holds only if bank drops repeats by the key order_id."
     pub assumptions: Vec<String>,
@@ -21,7 +20,6 @@ pub struct DesignNotes {
 
 /// A change of a design in words, and its lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ChangeNote {
     pub text: String,
     /// May be empty.

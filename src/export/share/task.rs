@@ -2,7 +2,7 @@
 //! other design that holds, then the changes that can be offered.
 
 use super::allowed::AllowedSearch;
-use super::answer::{check, whole_check};
+use super::answer::whole_check;
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
 use crate::analysis::edits::{Offer, OfferKind, OfferSearch};
 use crate::analysis::search::{CheckStage, DesignCheck, DesignResult, KeptChecks, StagedCheck};
@@ -27,12 +27,8 @@ pub struct AnswerTask {
     language: Language,
 }
 
-/// A scenario with its text. Without that, its doubts cannot be sought.
-pub(crate) type OtherDesign = (Option<Rc<str>>, Rc<Scenario>);
-
-fn without_texts(designs: Vec<Rc<Scenario>>) -> Vec<OtherDesign> {
-    designs.into_iter().map(|design| (None, design)).collect()
-}
+/// A scenario with its text.
+pub type OtherDesign = (Rc<str>, Rc<Scenario>);
 
 enum AnswerStage {
     Own(StagedCheck),
@@ -42,19 +38,15 @@ enum AnswerStage {
 }
 
 impl AnswerTask {
-    /// `others` are further designs of the same problem, the best known first.
-    pub fn new(answer: Answer, others: Vec<Rc<Scenario>>, events_max: u32, language: Language) -> AnswerTask {
-        AnswerTask::among(answer, without_texts(others), None, events_max, language)
-    }
-
     /// Returns the presets that a scenario names as its variants.
     pub(crate) fn variants(scenario: &Scenario) -> Vec<OtherDesign> {
         let presets = scenario.variants.iter().filter_map(|id| scenarios::find(id));
-        let read = |preset: &Preset| Some((Some(preset.text.into()), Rc::new(parse_if_valid(preset.text)?)));
+        let read = |preset: &Preset| Some((preset.text.into(), Rc::new(parse_if_valid(preset.text)?)));
         presets.filter_map(read).collect()
     }
 
-    pub(crate) fn among(
+    /// `others` are further designs of the same problem, the best known first.
+    pub(crate) fn new(
         answer: Answer,
         mut others: Vec<OtherDesign>,
         kept: Option<&KeptChecks>,
@@ -84,22 +76,12 @@ impl AnswerTask {
     pub fn finished(
         text: &str,
         scenario: Scenario,
-        others: Vec<Rc<Scenario>>,
-        events_max: u32,
-        language: Language,
-    ) -> AnswerTask {
-        AnswerTask::finished_among(text, scenario, without_texts(others), events_max, language)
-    }
-
-    pub(crate) fn finished_among(
-        text: &str,
-        scenario: Scenario,
         others: Vec<OtherDesign>,
         events_max: u32,
         language: Language,
     ) -> AnswerTask {
         let answer = Answer::judged(text.to_owned(), Rc::new(scenario), events_max);
-        let mut task = AnswerTask::among(answer, others, None, events_max, language);
+        let mut task = AnswerTask::new(answer, others, None, events_max, language);
         while !task.advance(u64::MAX) {}
         AnswerTask {
             answer: task.answer.with_some_crash(events_max),
@@ -176,10 +158,7 @@ impl AnswerTask {
     fn begin_next(&mut self) {
         self.stage = match self.others.pop() {
             Some((text, design)) => {
-                let other = match text {
-                    Some(text) => whole_check(&text, &design, self.events_max),
-                    None => check(&design, self.events_max).with_assumptions(),
-                };
+                let other = whole_check(&text, &design, self.events_max);
                 Some(AnswerStage::Other(design, Box::new(other)))
             }
             None if self.answer.can_break() => {

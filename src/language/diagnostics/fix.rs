@@ -65,21 +65,6 @@ impl Fix {
         let number = |end: usize| u32::try_from(breaks(end) + 1).unwrap_or(u32::MAX);
         number(self.range.start)..=number(self.range.end)
     }
-
-    /// The lines that the text has only after the edit, with their numbers then (from 1).
-    pub fn new_lines(&self, text: &str) -> Vec<(u32, String)> {
-        let (first, last) = self.replaced_lines(text).into_inner();
-        let replaced = text.lines().skip(first as usize - 1).take((last - first) as usize + 1);
-        let replaced: Vec<&str> = replaced.collect();
-        let fixed = self.apply(text);
-        let written = fixed.lines().zip(1..).skip(first as usize - 1);
-        let written = written.take(self.text.matches('\n').count() + 1);
-        let is_new = |(line, _): &(&str, u32)| !line.trim().is_empty() && !replaced.contains(line);
-        written
-            .filter(is_new)
-            .map(|(line, number)| (number, line.to_owned()))
-            .collect()
-    }
 }
 
 /// The text as far as a button has room for it.
@@ -106,21 +91,5 @@ mod tests {
     fn a_fix_replaces_its_range() {
         assert_eq!(fix(2..4, "ü").apply("abcdef"), "abüef");
         assert_eq!(fix(2..9, "x").apply("abc"), "abc", "a range outside of the text");
-    }
-
-    #[test]
-    fn new_lines_have_their_numbers_after_the_edit() {
-        let shown = |fix: Fix| fix.new_lines("one\ntwo\nthree\n");
-        assert_eq!(shown(fix(4..5, "T")), [(2, "Two".to_owned())]);
-        assert_eq!(shown(fix(4..4, "new\n")), [(2, "new".to_owned())]);
-        assert_eq!(shown(fix(3..3, "\nnew")), [(2, "new".to_owned())]);
-        assert_eq!(shown(fix(4..7, "a\nb")), [(2, "a".to_owned()), (3, "b".to_owned())]);
-    }
-
-    #[test]
-    fn moved_lines_are_new_only_where_their_indentation_changes() {
-        let moved = fix(4..13, "  three\ntwo");
-        assert_eq!(moved.new_lines("one\ntwo\nthree\n"), [(2, "  three".to_owned())]);
-        assert_eq!(fix(3..7, "").new_lines("one\ntwo\nthree\n"), [], "a removed line");
     }
 }

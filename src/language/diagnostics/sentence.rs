@@ -124,7 +124,6 @@ impl Problem {
             ReturnOutsideHandler => texts::problem_return_outside_handler(language).into(),
             Recursion(name) => texts::problem_recursion(language, name),
             HandlerInExpression(name) => texts::problem_handler_in_expression(language, name),
-            NeedsUntil => texts::problem_needs_until(language).into(),
             ExcusedAtMostOne => texts::problem_excused_at_most_one(language).into(),
             ExcusedValue => texts::problem_excused_value(language).into(),
             BeforeStart { service, from } => texts::problem_before_start(language, &Duration(*from), service),

@@ -37,7 +37,6 @@ use crate::language::CheckedText;
 use crate::language::diagnostics::{Diagnostic, Fix, FixAction, Mistake, NameKind, Problem, Span};
 use crate::language::lexer::{Token, TokenKind};
 use context::ErrorContext;
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) use dialect::foreign_tables;
 use lined_text::{LinedText, TextLine};
 use std::ops::Range;

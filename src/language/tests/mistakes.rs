@@ -5,6 +5,7 @@
 
 use super::{BLOCK, WORLD, in_service};
 use crate::base::texts::Language;
+use crate::language::Fix;
 use crate::language::{Diagnostic, parse};
 
 const CASES: &str = include_str!("../../../tests/fixtures/language/mistakes.txt");
@@ -60,7 +61,7 @@ impl MistakeCase {
                 i64::from(error.column) - i64::from(self.start.1),
             );
             lines.push(format!("! {}:{} {}", position.0, position.1, error.text(Language::En)));
-            for (_, line) in error.fix.iter().flat_map(|fix| fix.new_lines(&self.text)) {
+            for (_, line) in error.fix.iter().flat_map(|fix| new_lines(fix, &self.text)) {
                 let indented = line
                     .get(self.start.1 as usize..)
                     .filter(|_| line.starts_with(&" ".repeat(self.start.1 as usize)));
@@ -144,4 +145,19 @@ fn messages_are_short_and_list_few_words() {
             }
         }
     }
+}
+
+/// The lines that the text has only after the edit, with their numbers then (from 1).
+fn new_lines(fix: &Fix, text: &str) -> Vec<(u32, String)> {
+    let (first, last) = fix.replaced_lines(text).into_inner();
+    let replaced = text.lines().skip(first as usize - 1).take((last - first) as usize + 1);
+    let replaced: Vec<&str> = replaced.collect();
+    let fixed = fix.apply(text);
+    let written = fixed.lines().zip(1..).skip(first as usize - 1);
+    let written = written.take(fix.text.matches('\n').count() + 1);
+    let is_new = |(line, _): &(&str, u32)| !line.trim().is_empty() && !replaced.contains(line);
+    written
+        .filter(is_new)
+        .map(|(line, number)| (number, line.to_owned()))
+        .collect()
 }

@@ -436,7 +436,6 @@ fn messages_in_german() {
         "Gefunden: `untl`. Ist `until` gemeint?"
     );
     assert!(matches!(&diagnostics[0].problem, Problem::Expected { near: Some(near), .. } if &**near == "until"));
-    assert_eq!(diagnostics[0].expected(Language::De)[5], "`until`");
 }
 
 const SENDER_AND_RECEIVER: &str = "scenario s

@@ -14,7 +14,6 @@ fn check(text: &str) {
             assert!(found.line >= 1 && found.column >= 1, "{found:?}");
             for language in [crate::base::texts::Language::En, crate::base::texts::Language::De] {
                 assert!(!found.text(language).is_empty(), "{found:?}");
-                found.expected(language);
             }
         }
         assert!(diagnostics.is_sorted_by_key(|found| (found.line, found.column)));

@@ -1,6 +1,7 @@
 //! Designs: a program with its promises. The same design with other faults, titles or sentences counts as a story of it.
 
 use super::{Instruction, Program, PromiseKind, RowSet, Scenario};
+use crate::model::sql::TableSchema;
 
 /// Identity of a design: its program without line numbers, and its promises.
 #[derive(Clone, Debug, PartialEq)]
@@ -17,6 +18,9 @@ impl Design {
             service.triggers.iter_mut().for_each(|trigger| trigger.line = 0);
             service.code.iter_mut().filter_map(line_of).for_each(|line| *line = 0);
         }
+        let tables = program.databases.iter_mut().flat_map(|database| &mut database.tables);
+        let records = program.outsides.iter_mut().map(|outside| &mut outside.record);
+        tables.chain(records).for_each(TableSchema::forget_lines);
         Design {
             program,
             promises: (scenario.promises.iter())
@@ -24,20 +28,6 @@ impl Design {
                 .collect(),
         }
     }
-}
-
-/// Returns the index of the first scenario of each design, so that a design appears once in a list.
-pub fn one_of_each_design<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>) -> Vec<usize> {
-    let mut known: Vec<Design> = Vec::new();
-    let mut first = Vec::new();
-    for (index, scenario) in scenarios.into_iter().enumerate() {
-        let design = Design::of(scenario);
-        if !known.contains(&design) {
-            known.push(design);
-            first.push(index);
-        }
-    }
-    first
 }
 
 impl Instruction {

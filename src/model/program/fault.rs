@@ -1,6 +1,4 @@
 //! Faults: the kinds, and the same fault moved or changed.
-//!
-//! [`FaultKind`] and [`Fault`] are released, and gain no variant. New syntax can stand for existing kinds.
 
 mod location;
 

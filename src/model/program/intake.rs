@@ -5,7 +5,6 @@ use crate::base::value::Millis;
 
 /// The clauses `batch`, `within` and `parallel` of a `receive`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Intake {
     /// A pass gets a list of at most this number of messages. None: it gets one message.
     pub batch: Option<u32>,

@@ -27,7 +27,7 @@
 //! # To add a product
 //!
 //! 1. Write its file, and the scenario of each rule. `cargo test --test main brokers::supports` finds what is missing.
-//! 2. A new field of that file is read in `src/model/program/product`. Keep it private: the structs are released.
+//! 2. A new field of that file is read in `src/model/program/product`.
 //! 3. Add its name to `src/language/grammar.md` (PRODUCT) and to `docs/brokers.md`, and its word for a lease to each `bound.ftl`.
 //! 4. Remove its advice from `src/language/diagnostics/other_brokers.rs`, and its words from `src/language/editor/fixes/unsupported.txt`.
 //! 5. Where its client libraries differ, add a row to `src/analysis/search/design_check/client_rules.rs`.
@@ -85,7 +85,6 @@ pub struct UnsupportedClauses {
 
 /// Rules for the requests of a product's clients.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct ClientRules {
     /// One receive returns at most this number of messages, also for `prefetch`, and one publish takes no more. None: `batch` has
     /// no limit, and `prefetch` fetches one by one.
@@ -94,7 +93,6 @@ pub struct ClientRules {
 
 /// The longest time that a product accepts for a clause.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ProductLimit {
     pub clause: Clause,
     pub most: Millis,
@@ -103,7 +101,6 @@ pub struct ProductLimit {
 
 /// The parts of a product file beside the fields of [`Product`].
 #[derive(Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct ProductDetails {
     /// The conformance tests run against the real server. Else the rules are from its documentation.
     pub compared: bool,

@@ -2,7 +2,7 @@
 //!
 //! The default of every field is the behaviour of a broker without `like`, so that a text without settings keeps its trace.
 //!
-//! A new setting is a private field of `QueueSettings`, `BrokerSettings` or `ClientSettings`, and has its words in the grammar.
+//! A new setting is a field of `QueueSettings`, `BrokerSettings` or `ClientSettings`, and has its words in the grammar.
 
 mod assumed;
 mod skipped;
@@ -20,7 +20,6 @@ pub(crate) use timers::Timers;
 
 /// The settings of a program.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Settings {
     /// By the number of the queue.
     pub queues: Vec<QueueSettings>,
@@ -144,7 +143,6 @@ impl Program {
 
 /// Settings of a queue beside its [`QueueRules`](super::QueueRules), which hold `ack timeout`, `session timeout` and `poll timeout`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct QueueSettings {
     /// `overflow drops oldest`: a full queue accepts a message and removes its oldest one. Else it refuses the message.
     pub drops_oldest: bool,
@@ -188,7 +186,6 @@ pub struct QueueSettings {
 
 /// Rules of a broker's product that no text can change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct BrokerSettings {
     /// `begin`, `commit` and `rollback` on the broker succeed and do nothing.
     pub no_transactions: bool,
@@ -220,7 +217,6 @@ pub struct BrokerSettings {
 
 /// Settings of a service as a client of one broker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClientSettings {
     /// `starts at end`: a group without a committed offset skips the records that are already there.
     pub starts_at_end: bool,

@@ -34,7 +34,9 @@ fn search(text: &str, key: &str) -> BoundSearch {
 }
 
 fn bound(text: &str, key: &str) -> Bound {
-    search(text, key).finish()
+    let mut search = search(text, key);
+    while !search.advance(u64::MAX) {}
+    search.bound()
 }
 
 /// The verdict of a text as it is.

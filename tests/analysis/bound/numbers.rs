@@ -80,22 +80,6 @@ fn an_interval_is_found_in_each_spelling() {
 }
 
 #[test]
-fn only_values_that_the_language_accepts_are_read() {
-    let (lease, attempts) = (
-        number(preset("O10"), "lease:events"),
-        number(preset("O10"), "attempts:events"),
-    );
-    assert_eq!(
-        ["41s", "2 min", "0s", "41", "-1s"].map(|text| lease.parse_value(text)),
-        [Some(41_000), Some(120_000), None, None, None]
-    );
-    assert_eq!(
-        ["3", "0", "3s", "2000000"].map(|text| attempts.parse_value(text)),
-        [Some(3), None, None, None]
-    );
-}
-
-#[test]
 fn each_number_of_the_presets_takes_the_ends_of_its_scale_and_leaves_the_others() {
     for preset in sample::presets() {
         let all = numbers(preset.text, &parsed(preset.text));

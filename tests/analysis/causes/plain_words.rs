@@ -161,8 +161,10 @@ fn assumed_defaults_are_said_in_words() {
             "scenario s\nbroker b like {}\n  queue q\nservice A\n  at 0s publish q (id = 1, key = 1)\nservice B\n  receive q as m\n    ack m\n",
             product.name
         );
+        let assumed = crashpoint::model::program::settings::assumed(&support::read(&text), i64::MAX / 2);
+        let defaults = Vec::from_iter(assumed.iter().map(|assumed| assumed.default));
         for language in Language::ALL {
-            let sentence = describe::assumed_names(&support::read(&text), i64::MAX / 2, language);
+            let sentence = describe::default_names(&defaults, language);
             assert!(!sentence.contains('='), "{sentence}");
             said += usize::from(!sentence.is_empty());
         }

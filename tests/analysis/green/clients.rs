@@ -207,7 +207,11 @@ fn a_text_about_mysql_is_told_the_rule_that_it_touches_also_if_it_fails() {
             "{printed}"
         );
     }
-    let imported = crashpoint::import::tables("CREATE TABLE `t` (id INT AUTO_INCREMENT PRIMARY KEY) ENGINE=InnoDB;");
+    let imported = crashpoint::import::tables(
+        "CREATE TABLE `t` (id INT AUTO_INCREMENT PRIMARY KEY) ENGINE=InnoDB;",
+        false,
+    )
+    .text;
     assert!(
         command(&["run"], &imported).1.contains("MySQL is not simulated"),
         "{imported}"

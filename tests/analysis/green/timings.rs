@@ -11,7 +11,9 @@ fn smallest_limit(text: &str) -> i64 {
     let number = numbers(text, &scenario)
         .into_iter()
         .find(|number| number.key() == "age:jobs");
-    let bound = BoundSearch::new(text, &scenario, &number.expect("the time limit")).finish();
+    let mut search = BoundSearch::new(text, &scenario, &number.expect("the time limit"));
+    while !search.advance(u64::MAX) {}
+    let bound = search.bound();
     bound.rows[0].holding().next().expect("a range that holds").from
 }
 

@@ -87,7 +87,7 @@ fn searched(text: &str) -> (Vec<Offer>, String) {
     while !search.advance(10_000) {}
     search.offers().iter().for_each(|offer| assert_true(text, offer));
     let remark = search.remark(Language::En).unwrap_or_default();
-    (search.into_offers(), remark)
+    (search.offers().to_vec(), remark)
 }
 
 fn assert_true(original: &str, offer: &Offer) {
@@ -150,7 +150,7 @@ fn under(text: &str, kind: FaultKind) -> Verdict {
 #[test]
 fn a_check_gives_the_same_result_in_slices() {
     let text = preset("O5");
-    let thorough = || check(text).with_variations(text).with_other_faults();
+    let thorough = || check(text).with_variations(text, text).with_other_faults();
     let (whole, mut sliced) = (thorough().finish(), thorough());
     let slices = std::iter::repeat_with(|| sliced.advance(200))
         .take_while(|is_over| !is_over)
@@ -189,7 +189,7 @@ fn a_check_that_reaches_a_limit_does_not_say_that_the_design_holds() {
 #[test]
 fn other_timings_find_a_design_that_holds_by_luck() {
     assert!(check(LUCKY_OUTBOX).finish().holds());
-    let check = check(LUCKY_OUTBOX).with_variations(LUCKY_OUTBOX).finish();
+    let check = check(LUCKY_OUTBOX).with_variations(LUCKY_OUTBOX, LUCKY_OUTBOX).finish();
     let mut failures = check.failures().iter();
     assert!(failures.any(|own| (&own.circumstance, own.verdict, &own.fault)
         == (&Circumstance::OtherTiming, Verdict::Broken(Lost), &None)));
@@ -200,7 +200,7 @@ fn other_timings_find_a_design_that_holds_by_luck() {
 fn a_second_item_finds_a_design_that_holds_for_one() {
     let text = LUCKY_OUTBOX.replace("  at 3s edit(2)\n", "");
     assert!(check(&text).finish().holds());
-    let check = check(&text).with_variations(&text).finish();
+    let check = check(&text).with_variations(&text, &text).finish();
     assert!(
         check
             .failures()
@@ -212,7 +212,7 @@ fn a_second_item_finds_a_design_that_holds_for_one() {
 #[test]
 fn sound_designs_hold_in_all_variations() {
     for id in ["O10", "I2", "P4-key"] {
-        let check = check(preset(id)).with_variations(preset(id)).finish();
+        let check = check(preset(id)).with_variations(preset(id), preset(id)).finish();
         assert!(check.holds() && check.has_second_item(), "{id}: {:?}", check.failures());
     }
 }

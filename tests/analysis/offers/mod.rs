@@ -24,7 +24,7 @@ use crashpoint::base::texts::Language;
 pub fn offers(text: &str) -> Vec<Offer> {
     let mut search = OfferSearch::new(text, &support::read(text));
     while !search.advance(u64::MAX) {}
-    search.into_offers()
+    search.offers().to_vec()
 }
 
 fn repairs(text: &str) -> Vec<String> {

@@ -113,7 +113,7 @@ fn every_finding_of_every_sweep_has_a_sentence_and_a_causal_chain() {
         }
         let mut bare = scenario.clone();
         bare.promises.iter_mut().for_each(|promise| promise.sentences.clear());
-        simulation::sweep(
+        crate::support::sweep(
             &scenario.program,
             &[],
             &FaultFilter::CRASH,

@@ -1,10 +1,10 @@
 //! Crashes other than those a preset states: one in each of its gaps, or those of another design.
 
 use super::finished::{BUDGET, Finished, faults, run_under, scenario};
+use crate::support::sweep;
 use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::FaultFilter;
-use crashpoint::engine::simulation::sweep;
 use crashpoint::language;
 use crashpoint::model::program::{Fault, FindingKind, Point};
 

@@ -125,7 +125,7 @@ fn events_name_their_handler() {
     use crashpoint::base::texts::Language;
     let said = |id: &str| {
         let trace = crate::support::run_text(crashpoint::catalog::scenarios::find(id).expect("a preset").text);
-        let sentence = |event| describe::event_with_handler(&trace, event, &[], Language::En);
+        let sentence = |event| describe::event_in(&trace, event, &[], Language::En);
         trace.events.iter().map(sentence).collect::<Vec<_>>().join("\n")
     };
     let parallel = said("B2");

@@ -1,9 +1,10 @@
 //! Partitions and consumer groups in complete runs: independent groups, order per key, committed offsets, rebalances.
 
+use crate::support::sweep;
 use crate::support::{kinds, traced};
 use crashpoint::analysis::verdict;
 use crashpoint::engine::simulation::trace::EventKind;
-use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, Trace, sweep};
+use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, Trace};
 use crashpoint::language;
 
 /// Start of each generation and its number of members.

@@ -38,8 +38,6 @@ pub enum Caveat {
     NoExactBorder,
     /// The new value outlasts the faults of the check, but may not outlast longer faults.
     LongerFaults,
-    /// The design holds by the rules of another broker product. No offer has it: a product is changed by its switch.
-    OtherProduct,
 }
 
 impl Caveat {
@@ -57,8 +55,7 @@ impl Caveat {
             | Caveat::CrashPoints { .. }
             | Caveat::NoSecondItem
             | Caveat::CallInTransaction(_)
-            | Caveat::NoExactBorder
-            | Caveat::OtherProduct => false,
+            | Caveat::NoExactBorder => false,
         }
     }
 
@@ -102,7 +99,6 @@ impl Caveat {
             Caveat::CallInTransaction(party) => texts::offer_call_in_transaction(language, party),
             Caveat::NoExactBorder => texts::offer_no_exact_border(language).to_owned(),
             Caveat::LongerFaults => texts::offer_longer_faults(language).to_owned(),
-            Caveat::OtherProduct => texts::offer_other_product(language).to_owned(),
         }
     }
 }

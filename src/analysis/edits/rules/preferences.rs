@@ -59,7 +59,7 @@ pub(super) fn best_first<'t>(
     ranked.into_iter().map(|(_, design)| design).collect()
 }
 
-#[cfg(feature = "test-app")]
+#[cfg(feature = "test-rooms")]
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
     let all = AMONG_REPAIRS.iter().chain(AMONG_CHOICES).chain(AMONG_PARTIAL_FIXES);
     all.map(|(name, _)| *name)

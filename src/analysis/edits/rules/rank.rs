@@ -99,7 +99,7 @@ pub(crate) fn rank(offer: &Offer, list: &ListFacts<'_>) -> OfferRank {
     }
 }
 
-#[cfg(feature = "test-app")]
+#[cfg(feature = "test-rooms")]
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
     RANK_RULES.iter().map(|(name, ..)| *name)
 }

@@ -126,7 +126,7 @@ impl Shortlisted {
         let candidate = vetoes::admitted(slot.offered(design), &original.candidate)?;
         let check = candidate
             .check()
-            .with_variations_of(&candidate.run.text, &original.candidate.run.text);
+            .with_variations(&candidate.run.text, &original.candidate.run.text);
         let check = match design.is_no_known_cure(original) {
             true => check.with_moved_faults(),
             false => check,

@@ -210,7 +210,7 @@ fn active_vetoes() -> impl Iterator<Item = &'static (&'static str, Veto)> {
 }
 
 /// For tests: the names of all vetoes.
-#[cfg(feature = "test-app")]
+#[cfg(feature = "test-rooms")]
 pub fn veto_names() -> Vec<&'static str> {
     VETOES.iter().map(|(name, _)| *name).collect()
 }

@@ -1,6 +1,6 @@
 //! A check whose crash points are shared between threads.
 
-use super::{Assumption, CheckLimits, CheckState, DesignCheck};
+use super::{CheckLimits, CheckState, DesignCheck};
 use crate::analysis::search::{CheckOptions, RunFaults};
 use crate::analysis::verdict::Verdict;
 use crate::model::program::{Fault, RESTART_DEFAULT, Scenario};
@@ -8,17 +8,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 impl DesignCheck {
-    /// Like [`DesignCheck::new`], with one limit of events for all runs. An endless run is checked up to this limit.
-    pub fn limited(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> DesignCheck {
-        DesignCheck::with_options(
-            scenario,
-            CheckOptions::limited(faults, events_max),
-            CheckLimits::events(events_max),
-        )
-    }
-
     /// Begins one part of the sweep of [`DesignCheck::of`]; see [`DesignCheck::within`].
-    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn part(
         scenario: &Rc<Scenario>,
         options: CheckOptions,
@@ -33,14 +23,12 @@ impl DesignCheck {
     }
 
     /// True if the crash at this point is one that [`DesignCheck::with_parts`] must be told of.
-    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn differs_at(&self, point: &crate::model::program::Point) -> bool {
         let mut crashes = self.tally().differences.iter();
         crashes.any(|(crash, _)| matches!(crash, Fault::Crash(own, _) if own == point))
     }
 
     /// As [`DesignCheck::with_verdicts`]. Each verdict comes with [`DesignCheck::differs_at`].
-    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn with_parts(mut self, results: &[(Verdict, bool)]) -> DesignCheck {
         let differing = self
             .sweep
@@ -74,16 +62,5 @@ impl DesignCheck {
             self.state = CheckState::Done;
         }
         self
-    }
-
-    /// Returns only the assumptions of a design. Runs nothing if the design declares no feature of another system.
-    pub fn assumptions_of(scenario: &Rc<Scenario>, faults: &[Fault], limits: CheckLimits) -> Vec<Assumption> {
-        if Assumption::all(&scenario.program).is_empty() {
-            return Vec::new();
-        }
-        DesignCheck::new(scenario, faults, limits)
-            .with_assumptions()
-            .finish()
-            .assumptions()
     }
 }

@@ -90,7 +90,6 @@ impl DesignCheck {
     }
 
     /// The verdict with the faults of the text, if that run was asked for and is not healthy.
-    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn own_failure(&self) -> Option<Verdict> {
         let mut failing = self.tally().failing.iter();
         failing.find_map(|(verdict, faults)| (*faults == RunFaults::Own).then_some(*verdict))

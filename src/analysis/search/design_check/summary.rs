@@ -100,7 +100,6 @@ impl DesignResult {
     }
 
     /// The conditions without the features of other systems, which only make something hold.
-    #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
     pub(crate) fn conditions_of_failure(&self, language: Language) -> Vec<String> {
         self.sentences(std::iter::empty(), language)
     }

@@ -29,7 +29,6 @@ pub struct Stage {
     pub given_up: BTreeMap<u16, Vec<QueuedMessage>>,
     /// Result of every select.
     pub selected: Vec<Row>,
-    pub waits: bool,
     pub attempts: Attempts,
     /// The commit that the next changes belong to; `None`: each change is its own commit.
     pub commit: Option<u32>,
@@ -59,9 +58,6 @@ impl Evidence for Stage {
     }
     fn select(&self, _database: u16, _select: &Select) -> Result<Vec<Row>, Failure> {
         Ok(self.selected.clone())
-    }
-    fn has_waiting_request(&self) -> bool {
-        self.waits
     }
     fn attempts(&self, _: &Program) -> Attempts {
         self.attempts.clone()

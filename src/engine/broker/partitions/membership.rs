@@ -35,20 +35,8 @@ impl Broker {
         partitions.groups.iter().map(state).collect()
     }
 
-    /// Joins a consumer group, or renews the membership.
-    pub fn join(
-        &mut self,
-        schemas: &[QueueSchema],
-        queue: u16,
-        group: u16,
-        receiver: Receiver,
-        events: &mut Vec<BrokerEvent>,
-    ) {
-        self.join_with(schemas, (queue, group), receiver, MemberRules::default(), events);
-    }
-
-    /// As [`Broker::join`], with the settings of the member's client.
-    pub(crate) fn join_with(
+    /// Joins a consumer group, or renews the membership. `rules` are those of the member's client.
+    pub(crate) fn join(
         &mut self,
         schemas: &[QueueSchema],
         (queue, group): (u16, u16),

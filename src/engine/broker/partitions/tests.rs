@@ -54,7 +54,13 @@ impl TestPartitions {
             .expect("there is room")
     }
     fn receive(&mut self, group: u16, receiver: Receiver) {
-        self.broker.join(&self.schemas, 0, group, receiver, &mut self.events);
+        self.broker.join(
+            &self.schemas,
+            (0, group),
+            receiver,
+            MemberRules::default(),
+            &mut self.events,
+        );
         self.broker.receive(&self.schemas, 0, receiver, at(2), &mut self.events);
         assert_eq!(self.check(), Ok(()));
     }

@@ -421,3 +421,12 @@ pub const ABORTED: &str = "aborted: current transaction is aborted, commands ign
 pub const SERIALIZATION_FAILURE: &str =
     "serialization: could not serialize access due to read/write dependencies among transactions";
 pub const UNIQUE_VIOLATION: &str = "duplicate: duplicate key value violates unique constraint \"t_pkey\"";
+
+impl Database {
+    /// The row locks of a table with their holders, by identity. Updated and deleted rows are locked; inserted rows are not.
+    pub fn locked(&self, table: u16) -> Vec<(u64, SessionId)> {
+        let locks = self.table(table).into_iter().flat_map(|table| table.locks.iter());
+        let holders = locks.flat_map(|(identity, holders)| holders.iter().map(|(session, _)| (*identity, *session)));
+        holders.collect()
+    }
+}

@@ -53,7 +53,6 @@ impl World {
     }
 
     /// True if an input, a fault, the end of an outage or an expiry may still end the work that the run repeats.
-    #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
     pub(crate) fn awaits_change(&self, program: &Program) -> bool {
         self.has_outage()
             || self

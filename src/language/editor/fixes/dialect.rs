@@ -77,7 +77,6 @@ pub fn condensed(source: &LinedText<'_>, diagnostics: Vec<Diagnostic>) -> Vec<Di
 }
 
 /// For the error of a script in another dialect: the bytes of that script.
-#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) fn foreign_tables(text: &str, error: &Diagnostic) -> Option<Range<usize>> {
     if !matches!(error.problem, Problem::Mistake(Mistake::OtherDialect(_))) {
         return None;

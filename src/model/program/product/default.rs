@@ -5,7 +5,6 @@ use crate::base::value::Millis;
 
 /// The value of a clause that a text leaves out.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ProductDefault {
     pub clause: Clause,
     /// The words behind the clause: `30s`, `drops oldest`.

@@ -9,7 +9,6 @@ use crate::model::program::{
 
 /// A default of a broker's product that matters for a text.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct AssumedSetting {
     pub broker: u16,
     pub default: &'static ProductDefault,

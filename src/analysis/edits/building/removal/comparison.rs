@@ -91,10 +91,7 @@ impl<'p> Remainder<'p> {
             topics: Vec::new(),
             allowances: allowances.map(|allowed| allowed.column.as_deref()).collect(),
         };
-        // A removal moves the lines below it.
-        for column in declaration.schema.iter_mut().flat_map(|schema| &mut schema.columns) {
-            column.line = 0;
-        }
+        declaration.schema.iter_mut().for_each(TableSchema::forget_lines);
         if let (Relation::Table { database, table }, Some(schema)) = (relation, &mut declaration.schema) {
             self.renumber_foreign_keys(database, schema);
             let inserts = program.databases[usize::from(database)].initial.iter();

@@ -304,9 +304,6 @@ impl Evidence for ObservedWorld {
     fn select(&self, database: u16, select: &Select) -> Result<Vec<Row>, Failure> {
         self.copy_of(database)?.select(select, &At(self.at))
     }
-    fn has_waiting_request(&self) -> bool {
-        self.waits
-    }
     /// The processes have ended. What they failed at until then counts as tried.
     fn attempts(&self, program: &Program) -> Attempts {
         let cut = self.ended != Ended::Rest;
