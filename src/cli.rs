@@ -31,6 +31,7 @@ mod arguments;
 mod causes;
 mod crash_points;
 mod doubts;
+pub mod encoding;
 mod event_limit;
 mod options;
 mod output;

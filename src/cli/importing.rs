@@ -148,7 +148,7 @@ impl ImportCommand {
         if self.file.is_dir() {
             return Err(self.invalid("a folder; import reads one file"));
         }
-        read_text(&self.file, "a document", import::TEXT_MAX, input::decode_document)
+        read_text(&self.file, "a document", import::TEXT_MAX, TextKind::Document)
     }
 
     /// Prints the diagrams of a text that has several, and marks the chosen one.

@@ -65,7 +65,9 @@ impl LessonCommand {
     fn read(&self) -> Result<String, CliError> {
         let invalid = |message: String| CliError::Input(format!("{}: {message}", self.source));
         let source = match &self.source {
-            ScenarioSource::File(path) => return read_text(path, "a lesson", lessons::TEXT_MAX, input::decode),
+            ScenarioSource::File(path) => {
+                return read_text(path, "a lesson", lessons::TEXT_MAX, input::TextKind::Scenario);
+            }
             ScenarioSource::Named(id) => LessonSource::BuiltIn(id.clone()),
             ScenarioSource::Link(link) => match learning::read(link) {
                 Some(Ok(LearningLink::Lesson(link))) => link.source,

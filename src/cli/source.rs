@@ -1,12 +1,13 @@
 //! Reads the scenario that an argument names: a file, standard input, a preset or a link.
 
+use super::encoding::decode;
 use super::terminal::{print_note, set_doubt, set_draft};
 use super::{CliError, snippet, unknown_source, worse};
 use crate::analysis::{describe, load};
 use crate::base::texts::{self, Language};
 use crate::catalog::scenarios;
 use crate::export::link;
-use crate::language::input::{self, NotText, ScenarioPart, TextKind};
+use crate::language::input::{self, ScenarioPart, TextKind};
 use crate::model::draft::Draft;
 use crate::model::program::Scenario;
 use crate::{import, language};
@@ -84,7 +85,7 @@ impl ScenarioSource {
     }
 
     fn read_file(&self, path: &Path) -> Result<Vec<ScenarioPart>, CliError> {
-        let text = read_text(path, "a file", import::TEXT_MAX, input::decode)?;
+        let text = read_text(path, "a file", import::TEXT_MAX, TextKind::Scenario)?;
         let parts = scenarios_of_file(path, &text);
         if parts.is_empty() && !import::declared_diagrams(&text).is_empty() {
             return Err(CliError::Input(format!(
@@ -229,24 +230,14 @@ pub(super) fn name_of(path: &Path) -> String {
 
 /// Reads and cleans a file that is no scenario. `content` names what it holds: "a baseline".
 pub(super) fn read_document(path: &Path, content: &str, limit: usize) -> Result<String, CliError> {
-    read_text(path, content, limit, |bytes| input::read(bytes, TextKind::Document))
+    let text = read_text(path, content, limit, TextKind::Document)?;
+    Ok(input::clean(&text, TextKind::Document))
 }
 
-pub(super) fn read_text(
-    path: &Path,
-    content: &str,
-    limit: usize,
-    decode: fn(&[u8]) -> Result<String, NotText>,
-) -> Result<String, CliError> {
-    let (name, bytes) = (name_of(path), read_bytes(path, content, limit)?);
-    let text = decode(&bytes).map_err(|error| CliError::Input(format!("{name}: {error}")))?;
-    if let Some(line) = input::first_guessed_line(&bytes) {
-        print_note(&format!("{name}: line {line}: {GUESSED_ENCODING}"));
-    }
-    Ok(text)
+pub(super) fn read_text(path: &Path, content: &str, limit: usize, kind: TextKind) -> Result<String, CliError> {
+    let bytes = read_bytes(path, content, limit)?;
+    decode(&bytes, kind).map_err(|error| CliError::Input(format!("{}: {error}", name_of(path))))
 }
-
-pub(super) const GUESSED_ENCODING: &str = "This is not UTF-8. It is read as Windows-1252.";
 
 /// Reads a file, a pipe or [`STANDARD_INPUT`] up to a limit. `content` names what it holds: "a scenario".
 pub(super) fn read_bytes(path: &Path, content: &str, limit: usize) -> Result<Vec<u8>, CliError> {

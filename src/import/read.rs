@@ -69,7 +69,6 @@ impl FoundDiagram<'_> {
 
 /// Returns the sequence diagrams of a text, in its order. Fences, `@startuml` and the end of a diagram may be missing.
 pub fn diagrams(text: &str) -> Vec<FoundDiagram<'_>> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut found = declared_diagrams(text);
     found.retain(FoundDiagram::has_arrows);
     found.truncate(DOCUMENT_DIAGRAMS);
@@ -87,8 +86,6 @@ pub fn diagrams(text: &str) -> Vec<FoundDiagram<'_>> {
 
 /// Returns all parts of a text that begin like a diagram, whatever follows.
 pub(crate) fn declared_diagrams(text: &str) -> Vec<FoundDiagram<'_>> {
-    // A byte-order mark hides the first word.
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut found: Vec<FoundDiagram<'_>> = Vec::new();
     let (mut heading, mut open) = ("", None);
     let mut at = 0;

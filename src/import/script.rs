@@ -36,7 +36,7 @@ pub(super) struct Statements<'t> {
 impl<'t> Statements<'t> {
     pub fn of(script: &'t str) -> Statements<'t> {
         Statements {
-            rest: script.strip_prefix('\u{feff}').unwrap_or(script),
+            rest: script,
             line: 1,
             at_line_start: true,
             delimiter: ";",

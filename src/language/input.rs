@@ -1,4 +1,4 @@
-//! Decodes and cleans a text as people save, send or paste it. Every way into the page and the command line passes through here.
+//! Cleans a text as people save, send or paste it. Every way into the page and the command line passes through here.
 //!
 //! Rules that a change must not break:
 //!
@@ -6,8 +6,8 @@
 //! - A scenario that the language accepts changes only in its byte-order mark and line ends. Texts in straight quotes never change.
 //! - Anything ambiguous stays as it is, so that its reader reports it.
 //!
-//! It reads UTF-8, UTF-16 and UTF-32, and single letters of Windows-1252. It replaces no-break spaces, typographic quotes and tabs, and
-//! removes invisible characters, colour codes, and a fence, `>` or indentation around the whole text.
+//! It replaces no-break spaces, typographic quotes and tabs, and removes invisible characters, colour codes, and a fence,
+//! `>` or indentation around the whole text.
 
 pub(crate) mod answers;
 mod characters;
@@ -16,7 +16,7 @@ mod fences;
 mod indentation;
 mod parts;
 
-pub use encoding::{NotText, decode, first_guessed_line};
+pub use encoding::{NotText, decoded};
 pub use fences::{FencedBlock, fenced_blocks};
 pub(crate) use parts::scenario_of_answer;
 pub use parts::{ScenarioPart, joined, scenarios, scenarios_in_any_text};
@@ -29,27 +29,6 @@ pub enum TextKind {
     Scenario,
     /// A diagram, a Markdown file, a script, a log or JSON. Its tabs stay.
     Document,
-}
-
-/// Returns the clean text of a file.
-///
-/// # Errors
-/// The bytes are no text, or their encoding cannot be told.
-pub fn read(bytes: &[u8], kind: TextKind) -> Result<String, NotText> {
-    let text = match kind {
-        TextKind::Document => decode_document(bytes)?,
-        TextKind::Scenario => decode(bytes)?,
-    };
-    Ok(clean(&text, kind))
-}
-
-/// Like [`decode`], but refuses a zero character. In a scenario the language reports it at its line.
-pub(crate) fn decode_document(bytes: &[u8]) -> Result<String, NotText> {
-    let text = decode(bytes)?;
-    match text.contains('\0') {
-        true => Err(NotText::Binary),
-        false => Ok(text),
-    }
 }
 
 /// Removes what editors, mail and chat programs add to a text: a byte-order mark, other line ends, no-break spaces, typographic

@@ -227,7 +227,7 @@ fn import_says_what_is_wrong_with_a_file() {
     assert!(error(&["import", "no-such-file.mmd"]).contains("no-such-file.mmd"));
     assert!(error(&["import", "."]).contains("a folder"));
     assert!(error(&["import", File::new("empty.mmd", b" \n").path()]).contains("empty"));
-    assert!(error(&["import", File::new("binary.mmd", b"\x7fELF\0\0").path()]).contains("not a text file"));
+    assert!(error(&["import", File::new("binary.mmd", b"\x7fELF\0\0").path()]).contains("Line 1 is not UTF-8 text"));
     assert!(error(&["import", File::new("prose.md", b"# Nothing").path()]).contains("no sequence diagram"));
     assert_eq!(status(&["import", "--help"]), Some(0));
     let diagram = "sequenceDiagram\r\n  Shop->>Postgres: save order\r\n  Shop->>Kafka: publish OrderPlaced\r\n";

@@ -4,6 +4,7 @@ use crashpoint::analysis::load;
 use crashpoint::base::limits;
 use crashpoint::base::texts::Language;
 use crashpoint::import::{Import, ImportAnswers, import_text};
+use crashpoint::language::input::{self, TextKind};
 
 fn imported(script: &str, keeps_values: bool) -> Import {
     let import = import_text(script, 0, &ImportAnswers::new(), keeps_values).expect("a script");
@@ -30,7 +31,7 @@ fn an_arrow_or_a_byte_order_mark_changes_nothing() {
         &[],
     );
     assert_gives(
-        include_str!("sql/s03-bom.sql"),
+        &input::clean(include_str!("sql/s03-bom.sql"), TextKind::Document),
         &["table inbox (id int primary key)", "table orders (id int primary key)"],
         &[],
     );

@@ -1,6 +1,7 @@
 //! Texts as people save, send and paste them give the clean text, or an error that names the cause.
 
 use crate::support::sample;
+use crashpoint::cli::encoding::decode;
 use crashpoint::language;
 use crashpoint::language::input::{self, NotText, TextKind};
 
@@ -36,34 +37,43 @@ fn indented_by(blank: &str, width: usize) -> String {
 #[test]
 fn each_encoding_gives_the_clean_text() {
     let marked = format!("\u{feff}{CLEAN}");
-    let encoded: [Vec<u8>; 7] = [
+    for bytes in [
+        CLEAN.into(),
         marked.clone().into_bytes(),
-        marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-        CLEAN.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        CLEAN.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-        marked
-            .chars()
-            .flat_map(|letter| u32::from(letter).to_le_bytes())
-            .collect(),
-        CLEAN.chars().map(|letter| letter as u8).collect(),
-    ];
-    for bytes in &encoded {
-        assert_eq!(input::read(bytes, TextKind::Scenario).as_deref(), Ok(CLEAN));
+        Vec::from_iter(marked.encode_utf16().flat_map(u16::to_le_bytes)),
+        Vec::from_iter(marked.encode_utf16().flat_map(u16::to_be_bytes)),
+    ] {
+        assert_eq!(decode(&bytes, TextKind::Scenario).as_deref(), Ok(CLEAN));
     }
-    let guessed = encoded.map(|bytes| input::first_guessed_line(&bytes));
-    assert_eq!(guessed, [None, None, None, None, None, None, Some(2)]);
 }
 
 #[test]
-fn bytes_that_cannot_be_told_are_refused_at_their_line() {
-    let read = |bytes| input::read(bytes, TextKind::Document);
-    assert_eq!(
-        read(b"a\n\xcf\xf0\xe8\xe2\xe5\xf2"),
-        Err(NotText::UnknownEncoding { line: 2 })
+fn any_other_encoding_is_refused_at_its_line() {
+    let utf_32 = Vec::from_iter(
+        "\u{feff}a\nb"
+            .chars()
+            .flat_map(|letter| u32::from(letter).to_le_bytes()),
     );
-    assert_eq!(read(b"\xff\xfea\0\n\0b"), Err(NotText::Damaged { line: 2 }));
-    assert_eq!(read(b"\x89PNG\r\n\x1a\n\0\0"), Err(NotText::Binary));
+    for (bytes, line) in [
+        (&b"a\nGeb\xfchr"[..], 2),
+        (b"a\n\xcf\xf0\xe8\xe2\xe5\xf2", 2),
+        (b"\xff\xfea\0\n\0b", 2),
+        (b"a\0\n\0b\0", 1),
+        (b"\0a\0\n\0b", 1),
+        (&utf_32, 1),
+        (b"\x89PNG\r\n\x1a\n\0\0", 1),
+    ] {
+        for kind in [TextKind::Scenario, TextKind::Document] {
+            assert_eq!(decode(bytes, kind), Err(NotText { line }), "{bytes:?}");
+        }
+    }
+}
+
+#[test]
+fn a_scenario_may_have_a_replacement_character_and_a_zero_of_its_own() {
+    let text = "scenario s\n-- \u{fffd} \0\n";
+    assert_eq!(decode(text.as_bytes(), TextKind::Scenario).as_deref(), Ok(text));
+    assert_eq!(decode(text.as_bytes(), TextKind::Document), Err(NotText { line: 2 }));
 }
 
 #[test]

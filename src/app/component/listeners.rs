@@ -13,7 +13,7 @@ pub fn listeners(model: &Model, send: &Senders) -> Vec<EventListener> {
     let keys: Vec<_> = actions.map(|action| (action.keys, action.button.id)).collect();
     let ask_for = ask.clone();
     let root = send.root.clone();
-    let [dragged, dropped] = browser::on_dropped_files(send.saved.reform(saved::SavedMessage::OpenBytes));
+    let [dragged, dropped] = browser::on_dropped_files(send.saved.reform(saved::SavedMessage::of_files));
     let [reloaded, hidden] = browser::on_leave(&ask.reform(|()| Command::EditDone));
     vec![
         dragged,

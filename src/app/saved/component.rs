@@ -174,7 +174,7 @@ pub struct OpenFileProps {
 /// The button that opens scenarios, diagrams or a lesson.
 #[component]
 pub fn OpenFile(OpenFileProps { label, send }: &OpenFileProps) -> Html {
-    let opened = send.reform(SavedMessage::OpenBytes);
+    let opened = send.reform(SavedMessage::of_files);
     let onchange = Callback::from(move |event: Event| browser::read_chosen_files(&event, opened.clone()));
     html! {
         <label class="button own-file">

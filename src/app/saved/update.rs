@@ -26,10 +26,16 @@ pub enum SavedMessage {
     Restore,
     /// The texts of files, or a text that was pasted on the page.
     OpenFiles(Vec<String>),
-    /// Files that were chosen, or dropped on the page.
-    OpenBytes(Vec<Vec<u8>>),
+    /// A file that was chosen, or dropped on the page, is no text.
+    RefuseFile(input::NotText),
     SaveFile,
     SaveAll,
+}
+
+impl SavedMessage {
+    pub fn of_files(read: Result<Vec<String>, input::NotText>) -> SavedMessage {
+        read.map_or_else(SavedMessage::RefuseFile, SavedMessage::OpenFiles)
+    }
 }
 
 impl SavedMessage {
@@ -70,10 +76,7 @@ pub fn update(state: &mut SavedState, message: SavedMessage, session: &Session) 
             text.map(ask).into_iter().collect()
         }
         SavedMessage::OpenFiles(files) => open_files(&files),
-        SavedMessage::OpenBytes(files) => match files.iter().map(|bytes| input::decode(bytes)).collect() {
-            Ok::<Vec<String>, _>(files) => open_files(&files),
-            Err(error) => vec![Command::Show(None), Command::Notify(NoticeKind::NotText(error))],
-        },
+        SavedMessage::RefuseFile(error) => vec![Command::Show(None), Command::Notify(NoticeKind::NotText(error))],
         SavedMessage::SaveFile => {
             let title = in_language(&session.loaded.scenario.title, session.language);
             vec![Command::Do(Effect::SaveFile {

@@ -8,7 +8,8 @@ use super::files::{FileKind, FileListing, FoundFile, file_name};
 use super::paths::normalised;
 use super::report;
 use crate::cli::CliError;
-use crate::cli::source::{GUESSED_ENCODING, name_of, read_bytes};
+use crate::cli::encoding::decode;
+use crate::cli::source::{name_of, read_bytes};
 use crate::import;
 use crate::language::input::{self, FencedBlock, TextKind};
 use std::collections::BTreeSet;
@@ -92,25 +93,19 @@ fn read_file(found: &FoundFile, only_annotated: bool) -> Vec<Found> {
             );
         }
     };
-    let text = match input::decode(&bytes) {
-        Ok(text) => text,
-        Err(error) => return unread(error.line(), error.to_string()),
+    let text_kind = match kind {
+        FileKind::Diagram | FileKind::Prose => input::TextKind::Document,
+        _ => input::TextKind::Scenario,
     };
-    // PowerShell's `>>` appends UTF-16 to a file of UTF-8. In a scenario the language reports that.
-    let with_zero = (1..).zip(text.lines()).find(|(_, line)| line.contains('\0'));
-    if let Some((line, _)) = with_zero.filter(|_| matches!(kind, FileKind::Diagram | FileKind::Prose)) {
-        return unread(
-            line,
-            "this line has a zero byte. Save the file as UTF-8 text.".to_owned(),
-        );
-    }
+    let text = match decode(&bytes, text_kind) {
+        Ok(text) => text,
+        Err(error) => return unread(error.line, error.to_string()),
+    };
     let file = SourceFile::new(name, &text);
     let mut found = match kind {
         FileKind::Scenario if let Some(part) = input::scenario_of_answer(&text) => file.scenarios(vec![part]),
         _ => of_text(&file, &text, kind, only_annotated),
     };
-    let guessed = input::first_guessed_line(&bytes).filter(|_| !found.is_empty());
-    found.extend(guessed.map(|line| file.note(line, GUESSED_ENCODING.to_owned())));
     for block in skipped_blocks(&text, kind) {
         found.push(file.note(block.line, UNMARKED_BLOCK.to_owned()));
         found.push(Found::LeftOut(LeftOut::UnmarkedBlock));

@@ -4,10 +4,11 @@
 
 use crate::analysis::{lessons, load};
 use crate::cli::CliError;
+use crate::cli::encoding::decode;
 use crate::cli::source::{STANDARD_INPUT, errors_of, name_of, read_bytes, scenarios_of_file, too_long};
 use crate::cli::terminal::{print_error, print_note, print_warning};
 use crate::import::{self, ImportSource};
-use crate::language::input::{self, NotText, ScenarioPart, TextKind};
+use crate::language::input::{self, ScenarioPart, TextKind};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -56,7 +57,10 @@ impl FollowedFile {
     /// Reads a file or a pipe, and prints the errors of its scenario.
     pub fn open(path: &Path) -> Result<OpenedFile, CliError> {
         let bytes = read(path)?;
-        if let Some(lesson) = input::decode(&bytes).ok().filter(|text| lessons::is_lesson(text)) {
+        if let Some(lesson) = decode(&bytes, TextKind::Scenario)
+            .ok()
+            .filter(|text| lessons::is_lesson(text))
+        {
             return Ok(OpenedFile::Lesson(lesson));
         }
         let content = content(path, &bytes);
@@ -165,8 +169,7 @@ fn read(path: &Path) -> Result<Vec<u8>, CliError> {
 /// Of a file with several scenarios the first is shown.
 fn content(path: &Path, bytes: &[u8]) -> Content {
     let unreadable = |reason: String| Content::Unreadable(format!("{}: {reason}", name_of(path)));
-    let text = match input::decode(bytes) {
-        Ok(text) if text.contains('\0') => return unreadable(NotText::Binary.to_string()),
+    let text = match decode(bytes, TextKind::Document) {
         Ok(text) => text,
         Err(error) => return unreadable(error.to_string()),
     };

@@ -22,7 +22,6 @@ pub(super) enum Severity {
 }
 
 pub(super) fn records(log: &str) -> Vec<LogRecord> {
-    let log = log.trim_start_matches('\u{feff}');
     if log.trim_start().starts_with('{') {
         json(log)
     } else if log.lines().any(|line| line.contains(",LOG,") && !line.contains("LOG:")) {

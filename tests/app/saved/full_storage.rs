@@ -86,7 +86,7 @@ fn assert_is_remembered(browser: &RefCell<Browser>, start: &StartOptions) {
 #[test]
 fn a_refused_paste_is_still_reported_after_a_reload() {
     let over_editor = Command::Paste(PASTED.into());
-    let file = SavedMessage::OpenBytes(vec![PASTED.into()]);
+    let file = SavedMessage::OpenFiles(vec![PASTED.into()]);
     for message in [PageMessage::from(paste(&[PASTED])), over_editor.into(), file.into()] {
         let browser = browser(0);
         let start = start_after(&mut Tab::open(&browser, ""), message);

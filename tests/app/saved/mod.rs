@@ -7,6 +7,8 @@ use super::*;
 use crashpoint::app::core::kept::{self, KeptKey, Storage, StorageRequest};
 use crashpoint::app::core::session::Overlay;
 use crashpoint::app::saved::SavedMessage;
+use crashpoint::cli::encoding::decode;
+use crashpoint::language::input::TextKind;
 use std::cell::RefCell;
 
 const EDITED: &str = "Changed: the steps of Shop (changed from “Save, then publish”)";
@@ -214,6 +216,7 @@ fn a_text_that_no_link_holds_is_shared_without_one() {
 
 #[test]
 fn files_are_opened_as_people_save_them() {
+    let opened = |bytes: &[u8]| SavedMessage::of_files(decode(bytes, TextKind::Scenario).map(|text| vec![text]));
     let file = |name: &str| std::fs::read(format!("{}/tests/fixtures/files/{name}", crate::ROOT));
     let browser = browser(9);
     for (names, title, kept) in [
@@ -222,7 +225,7 @@ fn files_are_opened_as_people_save_them() {
     ] {
         for name in names {
             let mut tab = Tab::open(&browser, "O3");
-            tab.send(SavedMessage::OpenBytes(vec![file(name).expect("a fixture")]));
+            tab.send(opened(&file(name).expect("a fixture")));
             assert_eq!((tab.model.session.errors.len(), tab.notices()), (0, vec![]), "{name}");
             match title {
                 Some(title) => assert_eq!(view(&tab.model).header.title, title),
@@ -232,9 +235,7 @@ fn files_are_opened_as_people_save_them() {
         }
     }
     let mut tab = Tab::open(&browser, "");
-    tab.send(SavedMessage::OpenBytes(vec![
-        b"scenario a\n-- \xcf\xf0\xe8\xe2\xe5\xf2\n".to_vec(),
-    ]));
+    tab.send(opened(b"scenario a\n-- \xcf\xf0\xe8\xe2\xe5\xf2\n"));
     assert!(
         tab.notices()[0].starts_with("Line 2 is not UTF-8"),
         "{:?}",

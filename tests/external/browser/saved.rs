@@ -80,12 +80,11 @@ fn a_new_scenario_begins_with_a_template() {
 }
 
 /// Drops a file on the page.
-async fn drop_file(page: &Page, text: &str) {
+async fn drop_file(page: &Page, bytes: &[u8]) {
     page.run(&format!(
         "const files = new DataTransfer();
-         files.items.add(new File([{}], 'mine.crash'));
-         window.dispatchEvent(new DragEvent('drop', {{ dataTransfer: files, cancelable: true }}));",
-        json!(text)
+         files.items.add(new File([new Uint8Array({bytes:?})], 'mine.crash'));
+         window.dispatchEvent(new DragEvent('drop', {{ dataTransfer: files, cancelable: true }}));"
     ))
     .await;
 }
@@ -119,7 +118,7 @@ fn nothing_is_sent_while_scenarios_are_made_opened_and_saved() {
         page.becomes(TITLE, "Outbox").await;
         page.paste("scenario mine\n  title en \"Secret flow\"\n").await;
         page.becomes(TITLE, "Secret flow").await;
-        drop_file(page, "scenario other\n  title en \"From a file\"\n").await;
+        drop_file(page, b"scenario other\n  title en \"From a file\"\n").await;
         page.becomes(TITLE, "From a file").await;
         page.click(".header-scenario").await;
         page.wait_for_text(".own", "Secret flow").await;
@@ -168,5 +167,34 @@ fn a_paste_that_the_storage_refuses_keeps_its_warning_over_reloads() {
         page.run("localStorage.removeItem('filling')").await;
         page.client.refresh().await.expect("the page to load again");
         page.becomes("localStorage['crashpoint.own.1']", PASTED).await;
+    });
+}
+
+#[test]
+fn a_file_is_read_as_utf_8_or_by_its_mark_and_refused_otherwise() {
+    let text = |title: &str| format!("scenario other\n  title en \"{title}\"\n");
+    let marked = |title: &str| format!("\u{feff}{}", text(title));
+    with_page(async |page| {
+        page.open("").await;
+        for (title, bytes) in [
+            ("Größe 1", marked("Größe 1").into_bytes()),
+            (
+                "Größe 2",
+                Vec::from_iter(marked("Größe 2").encode_utf16().flat_map(u16::to_le_bytes)),
+            ),
+            (
+                "Größe 3",
+                Vec::from_iter(marked("Größe 3").encode_utf16().flat_map(u16::to_be_bytes)),
+            ),
+            ("Gr\u{fffd}e 4", text("Gr\u{fffd}e 4").into_bytes()),
+        ] {
+            drop_file(page, &bytes).await;
+            page.becomes(TITLE, title).await;
+        }
+
+        let latin_1 = Vec::from_iter(text("Größe 5").chars().map(|letter| letter as u8));
+        drop_file(page, &latin_1).await;
+        page.wait_until("document.body.innerText.includes('Line 2 is not UTF-8 text')")
+            .await;
     });
 }

@@ -1,16 +1,19 @@
 //! Files that the reader opens, drops on the page, or saves. Nothing is sent anywhere.
 
+use crate::language::input::{self, NotText, TextKind};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{DataTransfer, DragEvent, Element, FileList, HtmlElement, HtmlInputElement};
+use web_sys::{DataTransfer, DragEvent, Element, File, FileList, FileReader, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 /// Larger files are no scenarios.
 const SIZE_MAX: f64 = crate::base::limits::PAGE_FILE_BYTES as f64;
 
+type ReadFiles = Result<Vec<String>, NotText>;
+
 /// Reads the files that were chosen in a field.
-pub fn read_chosen_files(event: &Event, done: Callback<Vec<Vec<u8>>>) {
+pub fn read_chosen_files(event: &Event, done: Callback<ReadFiles>) {
     let field: HtmlInputElement = event.target_unchecked_into();
     read(field.files(), done);
     // The same file can be chosen again.
@@ -18,8 +21,8 @@ pub fn read_chosen_files(event: &Event, done: Callback<Vec<Vec<u8>>>) {
 }
 
 /// Reads files that are dropped anywhere on the page, where the browser would leave the page and show them.
-pub fn on_dropped_files(done: Callback<Vec<Vec<u8>>>) -> [EventListener; 2] {
-    let listen = |kind: &'static str, dropped: Option<Callback<Vec<Vec<u8>>>>| {
+pub fn on_dropped_files(done: Callback<ReadFiles>) -> [EventListener; 2] {
+    let listen = |kind: &'static str, dropped: Option<Callback<ReadFiles>>| {
         let options = EventListenerOptions::enable_prevent_default();
         EventListener::new_with_options(&window(), kind, options, move |event| {
             let files = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
@@ -52,21 +55,32 @@ pub fn on_pasted_text(pasted: Callback<String>) -> EventListener {
     })
 }
 
-fn read(files: Option<FileList>, done: Callback<Vec<Vec<u8>>>) {
+fn read(files: Option<FileList>, done: Callback<ReadFiles>) {
     let Some(files) = files else { return };
     let files = (0..files.length()).filter_map(|index| files.get(index));
-    let contents: Vec<_> = files
-        .filter(|file| file.size() <= SIZE_MAX)
-        .map(|file| file.array_buffer())
-        .collect();
+    let files = Vec::from_iter(files.filter(|file| file.size() <= SIZE_MAX));
     wasm_bindgen_futures::spawn_local(async move {
-        let mut read = Vec::new();
-        for content in contents {
-            let content = wasm_bindgen_futures::JsFuture::from(content).await;
-            read.extend(content.ok().map(|buffer| js_sys::Uint8Array::new(&buffer).to_vec()));
+        let mut texts = Vec::new();
+        for file in &files {
+            if let Some(text) = text_of(file).await {
+                // The browser does not say whether it has replaced bytes. If it has not, only a byte-order mark can be missing.
+                let is_unchanged = [0, '\u{feff}'.len_utf8()]
+                    .iter()
+                    .any(|mark| (mark + text.len()) as f64 == file.size());
+                texts.push(input::decoded(text, !is_unchanged, TextKind::Scenario));
+            }
         }
-        done.emit(read);
+        done.emit(texts.into_iter().collect());
     });
+}
+
+/// Reads UTF-8, or the encoding that a byte-order mark names. `None` if the browser cannot read the file.
+async fn text_of(file: &File) -> Option<String> {
+    let reader = FileReader::new().ok()?;
+    let ended = js_sys::Promise::new(&mut |resolve, _| reader.set_onloadend(Some(&resolve)));
+    reader.read_as_text_with_label(file, "utf-8").ok()?;
+    wasm_bindgen_futures::JsFuture::from(ended).await.ok()?;
+    reader.result().ok()?.as_string()
 }
 
 /// Offers a text as a download.
