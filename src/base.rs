@@ -11,7 +11,6 @@
 //! | `meter` | the count of work behind all budgets and slices |
 //! | `fingerprint` | the hash by which a search recognises a state |
 //! | `copy_on_write` | a value that clones share until one changes it |
-//! | `unseen` | a field that equality and hash ignore |
 //! | `sorting` | one sort for all lists, which keeps the download small |
 //! | `printable` | escapes for a terminal or build log |
 //! | `xml` | escapes for XML and SVG |

@@ -17,6 +17,7 @@ sql-script-too-large = ab hier weggelassen, weil das Skript mehr als { $entries 
 sql-more = weitere Hinweise: { $subject }
 sql-no-table = Aus diesem Skript ließ sich keine Tabelle lesen.
 sql-failed = weggelassen, weil es im Log fehlschlug; eine dadurch abgebrochene Transaktion wird zurückgerollt: { $subject }
+sql-damaged-record = weggelassen, weil es kein vollständiges JSON-Objekt ist; kopiere die ganze Zeile aus dem Log
 sql-more-runs = von diesem Ablauf sind nur die ersten { $limit } Läufe übernommen, von { $subject }
 sql-only-reads = Anfragen, die weggelassen sind, weil sie keine Zeile ändern: { $subject }
 sql-flow-left-out = weggelassen, weil höchstens { $flows } Abläufe übernommen werden, jeder mit { $statements } Anweisungen zu { $size } KiB; kürze das Log auf die wichtigen Anfragen: { $subject }

@@ -19,6 +19,7 @@ sql-script-too-large = left out from here on, because the script has more than {
 sql-more = further notes: { $subject }
 sql-no-table = No table could be read from this script.
 sql-failed = left out, because it failed in the log; a transaction that it aborted is rolled back: { $subject }
+sql-damaged-record = left out, because it is no complete JSON object; copy the whole line from the log
 # Arguments: $limit, $subject
 sql-more-runs = only the first { $limit } runs of this flow are taken, of { $subject }
 sql-only-reads = requests that are left out, because they change no row: { $subject }

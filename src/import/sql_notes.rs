@@ -44,6 +44,8 @@ pub enum SqlNote {
     NoTable,
     /// A statement that failed in the log.
     Failed,
+    /// A line of a `jsonlog` that is cut off, or no JSON. The subject is its number, because its text can have values.
+    DamagedRecord,
     /// Further runs of one flow.
     MoreRuns,
     /// Requests that change nothing.
@@ -89,6 +91,7 @@ impl SqlNote {
             SqlNote::More => texts::sql_more,
             SqlNote::NoTable => return texts::sql_no_table(language).to_owned(),
             SqlNote::Failed => texts::sql_failed,
+            SqlNote::DamagedRecord => return texts::sql_damaged_record(language).to_owned(),
             SqlNote::MoreRuns => return texts::sql_more_runs(language, &limits::LOG_RUNS, &subject),
             SqlNote::OnlyReads => texts::sql_only_reads,
             SqlNote::FlowLeftOut => {

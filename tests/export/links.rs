@@ -240,6 +240,7 @@ fn links_are_read_with_quotes_line_breaks_and_percent_encoding() {
             format!("https%3A%2F%2Fcrashpoint.example%2F%23{encoded}"),
             format!("https://crashpoint.example/#{twice}"),
             format!("https://crashpoint.example/#{wrapped}"),
+            format!("https://crashpoint.example/#{}", encoded.replace("%2", "%2\r\n")),
         ] {
             assert_eq!(read(&received).as_ref(), Ok(&sample), "{received}");
         }

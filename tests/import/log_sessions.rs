@@ -1,6 +1,6 @@
 //! The statements of drivers and pools in a logged session. The levels and the pipelines were seen on PostgreSQL 15, with psycopg and asyncpg.
 
-use crashpoint::import::{AnswerKind, Import, ImportAnswers, QuestionKind, log};
+use crashpoint::import::{AnswerKind, GuessKind, Import, ImportAnswers, QuestionKind, SqlNote, log};
 
 const ORDER: &str = "insert into orders (id) values (1)";
 const EVENT: &str = "insert into outbox (order_id) values (1)";
@@ -189,4 +189,19 @@ fn an_error_rolls_a_pipeline_back() {
     let error = format!("[41] 3/4 ERROR:  duplicate key\n[41] 3/4 STATEMENT:  {EVENT}\n");
     let import = imported(&(extended("3/4", ORDER) + &extended("3/4", EVENT) + &error));
     assert_eq!(steps(&import), "begin; orders; rollback");
+}
+
+#[test]
+fn a_json_record_may_have_spaces_and_one_that_is_cut_off_is_named() {
+    let record = |query| {
+        format!(r#"{{ "pid" : 41, "detail": null, "error_severity" : "LOG", "message" : "statement: {query}" }}"#)
+    };
+    let cut = record(EVENT).replace(" }", "");
+    let import = imported(&format!("{}\n{cut}\n", record(ORDER)));
+    assert_eq!(steps(&import), "orders");
+    let damaged = import
+        .guesses
+        .iter()
+        .filter(|guess| guess.kind == GuessKind::Sql(SqlNote::DamagedRecord));
+    assert_eq!(Vec::from_iter(damaged.map(|guess| guess.line)), [2]);
 }

@@ -6,6 +6,7 @@
 mod end;
 
 use super::{FRAGMENT_LIMIT, LinkError};
+use percent_encoding::percent_decode_str;
 
 /// Layers of percent-encoding that are decoded; a link in a chat behind a redirect has two.
 const ENCODINGS: usize = 3;
@@ -21,10 +22,7 @@ pub fn fragment(received: &str) -> Result<String, LinkError> {
     }
 
     // A browser encodes what was copied with the link, so its end is looked for again.
-    let mut decoded = raw.to_owned();
-    for _ in 0..ENCODINGS {
-        decoded = percent_decoded(&decoded);
-    }
+    let decoded = percent_decoded(raw);
     let joined = joined_pieces(end::before_markup(decoded.trim_start_matches(is_surrounding), received));
     let fragment = without_final_punctuation(&joined);
     if fragment.is_empty() {
@@ -52,7 +50,8 @@ fn joined_pieces(text: &str) -> String {
         if end::is_complete(without_final_punctuation(&joined)) {
             break;
         }
-        joined.push_str(piece);
+        // A line can be broken within `%xx`.
+        joined = percent_decoded(&(joined + piece));
     }
     joined
 }
@@ -91,41 +90,11 @@ fn is_link_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.' | '~' | ',' | '=' | '/')
 }
 
-/// Decodes one layer of `%xx`. What cannot be decoded stays, and is reported if it is part of the link.
+/// What cannot be decoded stays, and is reported if it is part of the link.
 fn percent_decoded(text: &str) -> String {
-    let mut decoded = String::with_capacity(text.len());
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once('%') {
-        let (character, remainder) = encoded_character(after).unwrap_or(('%', after));
-        decoded.push_str(before);
-        decoded.push(character);
-        rest = remainder;
+    let mut decoded = text.to_owned();
+    for _ in 0..ENCODINGS {
+        decoded = percent_decode_str(&decoded).decode_utf8_lossy().into_owned();
     }
-    decoded + rest
-}
-
-/// Reads one character of UTF-8 from the text after a `%`, and returns it with the rest. Beyond ASCII it takes only spaces and
-/// punctuation: no link has other letters.
-fn encoded_character(text: &str) -> Option<(char, &str)> {
-    const BYTES_MAX: usize = 4;
-    let mut characters = text.chars();
-    let mut bytes = Vec::new();
-    while bytes.len() < BYTES_MAX {
-        let high = next_visible(&mut characters)?.to_digit(16)?;
-        let low = next_visible(&mut characters)?.to_digit(16)?;
-        bytes.push((high * 16 + low) as u8);
-        if let Ok(decoded) = std::str::from_utf8(&bytes) {
-            let character = decoded.chars().find(|c| c.is_ascii() || !c.is_alphanumeric())?;
-            return Some((character, characters.as_str()));
-        }
-        if next_visible(&mut characters)? != '%' {
-            break;
-        }
-    }
-    None
-}
-
-/// A line can be broken within `%xx`.
-fn next_visible(characters: &mut std::str::Chars<'_>) -> Option<char> {
-    characters.find(|c| !is_invisible(*c))
+    decoded
 }

@@ -1,6 +1,7 @@
 //! The queries that each session of a log sent, with their parameters and their fate.
 
 use super::records::{Severity, records};
+use crate::import::sql_notes::SqlNotes;
 use std::collections::BTreeMap;
 
 /// The text that a client sent at once.
@@ -16,11 +17,11 @@ pub(super) struct LoggedQuery {
 }
 
 /// Returns the queries of each session, in the order of the sessions' first records.
-pub(super) fn queries(log: &str) -> Vec<Vec<LoggedQuery>> {
+pub(super) fn queries(log: &str, notes: &mut SqlNotes) -> Vec<Vec<LoggedQuery>> {
     let mut sessions: Vec<Vec<LoggedQuery>> = Vec::new();
     // By name: the index of a session, and whether its last record was a query.
     let mut known: BTreeMap<String, (usize, bool)> = BTreeMap::new();
-    for record in records(log) {
+    for record in records(log, notes) {
         let (severity, text) = (record.severity, &record.text);
         let (index, was_query) = known.entry(record.session).or_insert_with(|| {
             sessions.push(Vec::new());

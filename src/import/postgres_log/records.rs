@@ -1,5 +1,6 @@
 //! Splits a PostgreSQL log into records: `stderr` with any `log_line_prefix`, `csvlog` or `jsonlog`.
 
+use crate::import::sql_notes::{SqlNote, SqlNotes};
 use serde::Deserialize;
 
 pub(super) struct LogRecord {
@@ -21,9 +22,9 @@ pub(super) enum Severity {
     Other,
 }
 
-pub(super) fn records(log: &str) -> Vec<LogRecord> {
+pub(super) fn records(log: &str, notes: &mut SqlNotes) -> Vec<LogRecord> {
     if log.trim_start().starts_with('{') {
-        json(log)
+        json(log, notes)
     } else if log.lines().any(|line| line.contains(",LOG,") && !line.contains("LOG:")) {
         csv(log)
     } else {
@@ -114,19 +115,41 @@ fn of_fields(line: u32, [session, vxid, severity, message, detail, statement]: [
     }
 }
 
+/// The fields of a `jsonlog` that are read.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct JsonEntry {
+    /// A number, or a text if a collector has rewritten the log.
+    pid: serde_json::Value,
+    vxid: Option<String>,
+    error_severity: Option<String>,
+    message: Option<String>,
+    detail: Option<String>,
+    statement: Option<String>,
+}
+
 /// One object on each line.
-fn json(log: &str) -> Vec<LogRecord> {
-    let entry = |(text, line): (&str, u32)| {
-        // Within a value a quote has a backslash, so only the key matches.
-        let field = |key: &str| {
-            let (_, rest) = text.split_once(&format!("\"{key}\":"))?;
-            let number = || rest.split([',', '}']).next().unwrap_or_default().to_owned();
-            Some(String::deserialize(&mut serde_json::Deserializer::from_str(rest)).unwrap_or_else(|_| number()))
+fn json(log: &str, notes: &mut SqlNotes) -> Vec<LogRecord> {
+    let mut records = Vec::new();
+    for (text, line) in log.lines().zip(1..) {
+        let Ok(entry) = JsonEntry::deserialize(&mut serde_json::Deserializer::from_str(text)) else {
+            if text.trim_start().starts_with('{') {
+                notes.add(line, SqlNote::DamagedRecord, &line.to_string());
+            }
+            continue;
         };
-        let fields = ["pid", "vxid", "error_severity", "message", "detail", "statement"];
-        of_fields(line, fields.map(|key| field(key).unwrap_or_default()))
-    };
-    log.lines().zip(1..).flat_map(entry).collect()
+        let session = Some(entry.pid.to_string());
+        let fields = [
+            session,
+            entry.vxid,
+            entry.error_severity,
+            entry.message,
+            entry.detail,
+            entry.statement,
+        ];
+        records.extend(of_fields(line, fields.map(Option::unwrap_or_default)));
+    }
+    records
 }
 
 /// The session is field 6, the transaction 10, the severity 12, the message 14, its detail 15, the statement 20.

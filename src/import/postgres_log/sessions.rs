@@ -19,6 +19,7 @@ const ABOUT_CONNECTION: &str = "version set_config current_setting current_schem
 
 /// Returns the sessions in the order of their first statements.
 pub(super) fn sessions(log: &str, notes: &mut SqlNotes) -> Vec<Vec<LoggedStatement>> {
+    let logged = queries(log, notes);
     let session = |queries: Vec<LoggedQuery>| {
         let mut session = LoggedSession::default();
         for batch in queries.chunk_by(is_pipeline) {
@@ -26,7 +27,7 @@ pub(super) fn sessions(log: &str, notes: &mut SqlNotes) -> Vec<Vec<LoggedStateme
         }
         session.statements
     };
-    queries(log).into_iter().map(session).collect()
+    logged.into_iter().map(session).collect()
 }
 
 /// True if the log shows that two queries ran in one transaction, whether or not it has a `begin`.

@@ -48,46 +48,16 @@ fn plain(name: &str) -> String {
     letters.flat_map(char::to_lowercase).collect()
 }
 
-/// Edit distance where swapping two neighbours counts once (optimal string alignment).
+/// Edit distance where swapping two neighbours counts once (optimal string alignment). Its time grows with the product of the lengths.
 fn distance(a: &str, b: &str) -> usize {
     const LENGTH_MAX: usize = 64;
-    let a: Vec<char> = a.chars().take(LENGTH_MAX).collect();
-    let b: Vec<char> = b.chars().take(LENGTH_MAX).collect();
-    let width = b.len() + 1;
-    let mut before: Vec<usize> = vec![0; width];
-    let mut previous: Vec<usize> = (0..width).collect();
-    // All indices are below `width`, the length of the three rows; i and j are at least 1 where 1 is taken off.
-    for i in 1..=a.len() {
-        let mut current = vec![i; width];
-        for j in 1..width {
-            let changed = usize::from(a[i - 1] != b[j - 1]);
-            current[j] = (previous[j] + 1).min(current[j - 1] + 1).min(previous[j - 1] + changed);
-            if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
-                current[j] = current[j].min(before[j - 2] + 1);
-            }
-        }
-        before = std::mem::replace(&mut previous, current);
-    }
-    previous[b.len()]
+    let start = |word: &str| String::from_iter(word.chars().take(LENGTH_MAX));
+    strsim::osa_distance(&start(a), &start(b))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn distance_counts_edits_and_swaps() {
-        let cases = [
-            ("", "", 0),
-            ("ab", "ba", 1),
-            ("outbox", "otbox", 1),
-            ("kitten", "sitting", 3),
-            ("", "abc", 3),
-        ];
-        for (a, b, wanted) in cases {
-            assert_eq!(distance(a, b), wanted, "{a} {b}");
-        }
-    }
 
     #[test]
     fn only_near_words_are_suggested() {

@@ -1,6 +1,8 @@
 //! Differences between two texts, line by line.
 
 use super::Outline;
+use similar::DiffTag;
+use similar::algorithms::{Capture, lcs};
 
 /// A line of a difference, with its indentation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -120,33 +122,14 @@ pub fn unshared_lines(one: &[&str], other: &[&str]) -> (Vec<usize>, Vec<usize>) 
 
 /// Returns the indices of the lines outside of the longest common subsequence.
 fn outside_common(one: &[&str], other: &[&str]) -> (Vec<usize>, Vec<usize>) {
-    // Length of the longest common subsequence of the rests that begin at each pair of lines.
-    let width = other.len() + 1;
-    let mut common = vec![0_u32; (one.len() + 1) * width];
-    for (i, line) in one.iter().enumerate().rev() {
-        for (j, rival) in other.iter().enumerate().rev() {
-            common[i * width + j] = if line == rival {
-                common[(i + 1) * width + j + 1] + 1
-            } else {
-                common[(i + 1) * width + j].max(common[i * width + j + 1])
-            };
-        }
-    }
-    let (mut i, mut j) = (0, 0);
+    let mut changes = Capture::new();
+    // Without the library's shortcuts the result is a shortest one, which the grades of lessons count on.
+    let Ok(()) = lcs::diff_deadline_raw(&mut changes, one, 0..one.len(), other, 0..other.len(), None);
     let (mut only_one, mut only_other) = (Vec::new(), Vec::new());
-    while i < one.len() && j < other.len() {
-        if one[i] == other[j] {
-            (i, j) = (i + 1, j + 1);
-        } else if common[(i + 1) * width + j] >= common[i * width + j + 1] {
-            only_one.push(i);
-            i += 1;
-        } else {
-            only_other.push(j);
-            j += 1;
-        }
+    for change in changes.ops().iter().filter(|change| change.tag() != DiffTag::Equal) {
+        only_one.extend(change.old_range());
+        only_other.extend(change.new_range());
     }
-    only_one.extend(i..one.len());
-    only_other.extend(j..other.len());
     (only_one, only_other)
 }
 
