@@ -11,10 +11,10 @@
 #[path = "../tests/support/sweeps.rs"]
 mod sweeps;
 
-use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::FaultFilter;
 use crashpoint::engine::simulation::run;
+use crashpoint::judge::verdict;
 use crashpoint::model::program::Fault;
 use crashpoint::{import, language};
 use std::alloc::{GlobalAlloc, Layout, System};

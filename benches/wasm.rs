@@ -15,7 +15,6 @@
 #[path = "../tests/support/sweeps.rs"]
 mod sweeps;
 
-use crashpoint::analysis::verdict;
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::search_protocol::WorkerCommand;
 use crashpoint::app::core::session::{StartOptions, ThemeChoice};
@@ -26,6 +25,7 @@ use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::catalog::scenarios::Preset;
 use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, InjectionSite, run};
+use crashpoint::judge::verdict;
 use crashpoint::model::program::Fault;
 use crashpoint::model::program::FaultKind;
 use crashpoint::{app, language};

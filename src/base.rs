@@ -5,6 +5,7 @@
 //! | `value` | values of cells, variables and message fields |
 //! | `fact` | a committed row, an accepted message, an outside call |
 //! | `texts` | the sentences of `locales`, as functions |
+//! | `translated` | a text in every language |
 //! | `sentences` | splits a text into its sentences, and joins them |
 //! | `code_spans` | finds the code between the backticks of a sentence |
 //! | `limits` | every limit of size, nesting and work |
@@ -27,5 +28,6 @@ pub(crate) mod sentences;
 pub(crate) mod short_names;
 pub mod sorting;
 pub mod texts;
+pub(crate) mod translated;
 pub mod value;
 pub mod xml;

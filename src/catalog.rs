@@ -3,7 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `scenarios` | the presets |
-//! | `lessons` | the files of the lessons; `analysis::lessons` reads them |
+//! | `lessons` | the files of the lessons; `lessons` reads them |
 //! | `challenges` | the exercises: broken designs to repair |
 //! | `questions` | what people ask, and the presets that answer it |
 //! | `conformance` | the results of the comparison with real servers |

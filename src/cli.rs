@@ -44,7 +44,7 @@ mod workers;
 
 pub mod site;
 
-use crate::analysis::verdict::Verdict;
+use crate::judge::verdict::Verdict;
 use crate::model::program::{Fault, Scenario};
 use arguments::CliCommand;
 use std::ffi::OsString;

@@ -71,7 +71,7 @@ pub const GRAMMAR: &str = include_str!("language/grammar.md");
 #[doc = include_str!("language/guide.md")]
 pub const GUIDE: &str = include_str!("language/guide.md");
 
-/// Parses and compiles a scenario. Its initial rows are not inserted; [`crate::analysis::load::read`] checks them too.
+/// Parses and compiles a scenario. Its initial rows are not inserted; [`crate::judge::load::read`] checks them too.
 ///
 /// Errors: all diagnostics in source order, at least one.
 pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {

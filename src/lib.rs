@@ -63,14 +63,14 @@
 )]
 
 // For contributors: `src/README.md` has the rules that must always hold, and tours through the rooms.
-#[cfg(not(feature = "test-rooms"))]
-mod analysis;
 #[cfg(all(not(feature = "test-rooms"), target_arch = "wasm32"))]
 mod app;
 #[cfg(not(feature = "test-rooms"))]
 mod base;
 #[cfg(not(feature = "test-rooms"))]
 mod catalog;
+#[cfg(not(feature = "test-rooms"))]
+mod change;
 #[cfg(all(not(feature = "test-rooms"), not(target_arch = "wasm32"), feature = "cli"))]
 mod cli;
 #[cfg(not(feature = "test-rooms"))]
@@ -80,13 +80,18 @@ mod export;
 #[cfg(not(feature = "test-rooms"))]
 mod import;
 #[cfg(not(feature = "test-rooms"))]
+mod judge;
+#[cfg(not(feature = "test-rooms"))]
 mod language;
 #[cfg(not(feature = "test-rooms"))]
+mod lessons;
+mod library;
+#[cfg(not(feature = "test-rooms"))]
 mod model;
+#[cfg(not(feature = "test-rooms"))]
+mod search;
 
 // The same rooms, open to the tests. They are not declared by a macro, because rustfmt would not find their files.
-#[cfg(feature = "test-rooms")]
-pub mod analysis;
 #[cfg(feature = "test-rooms")]
 #[warn(unused_imports)]
 pub mod app;
@@ -94,6 +99,8 @@ pub mod app;
 pub mod base;
 #[cfg(feature = "test-rooms")]
 pub mod catalog;
+#[cfg(feature = "test-rooms")]
+pub mod change;
 #[cfg(all(feature = "test-rooms", not(target_arch = "wasm32"), feature = "cli"))]
 pub mod cli;
 #[cfg(feature = "test-rooms")]
@@ -103,19 +110,27 @@ pub mod export;
 #[cfg(feature = "test-rooms")]
 pub mod import;
 #[cfg(feature = "test-rooms")]
+pub mod judge;
+#[cfg(feature = "test-rooms")]
 pub mod language;
 #[cfg(feature = "test-rooms")]
+pub mod lessons;
+#[cfg(feature = "test-rooms")]
 pub mod model;
+#[cfg(feature = "test-rooms")]
+pub mod search;
 
 #[doc(inline)]
-pub use analysis::library::{
+pub use judge::verdict::Verdict;
+#[doc(inline)]
+pub use library::{
     CrashResult, Doubt, ExplainedFinding, LineError, LoadError, Run, SearchOptions, SearchOutcome, Simulation, Sweep,
     load,
 };
 #[doc(inline)]
-pub use analysis::{search::UnknownFaultKind, verdict::Verdict};
-#[doc(inline)]
 pub use model::program::FindingKind;
+#[doc(inline)]
+pub use search::UnknownFaultKind;
 
 #[doc = include_str!("language/grammar.md")]
 pub mod grammar {}

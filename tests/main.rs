@@ -8,15 +8,19 @@ mod support;
 #[path = "support/texts.rs"]
 mod texts;
 
-mod analysis;
 mod catalog;
+mod change;
 mod cli;
 mod engine;
 mod export;
 mod generated;
 mod import;
+mod judge;
 mod language;
+mod lessons;
+mod library;
 mod project;
+mod search;
 
 use std::fs;
 use std::path::Path;

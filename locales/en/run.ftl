@@ -22,7 +22,7 @@ event-for-message = { $step }, message { $message }
 
 ## Names
 
-# A group of rows by a column and its value: "claim 4711". The nouns for tables and queues are in `src/analysis/verdict/nouns.txt`.
+# A group of rows by a column and its value: "claim 4711". The nouns for tables and queues are in `src/judge/verdict/nouns.txt`.
 # Arguments: $key, $noun
 subject = { $noun } { $key }
 entry-noun = { $kind ->

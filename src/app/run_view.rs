@@ -13,10 +13,6 @@ pub mod event_lines;
 pub mod icons;
 pub mod items;
 
-use crate::analysis::describe;
-use crate::analysis::excerpt;
-use crate::analysis::journey::{ItemId, Journeys};
-use crate::analysis::story::{self, Breach, BreachKind, Story};
 use crate::app::core::keys::KeyHelp;
 use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::core::play_head::PlayHead;
@@ -27,6 +23,10 @@ use crate::base::texts::Language;
 use crate::engine::simulation::FaultFilter;
 use crate::engine::simulation::trace::Event;
 use crate::export::picture::party_title;
+use crate::judge::describe;
+use crate::judge::excerpt;
+use crate::judge::journey::{ItemId, Journeys};
+use crate::judge::story::{self, Breach, BreachKind, Story};
 use crate::model::program::{Fault, Program};
 
 /// One run with everything that its views need.

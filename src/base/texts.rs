@@ -2,7 +2,7 @@
 //!
 //! Must not depend on other modules. Arguments are in the order of the comment `# Arguments:` above the English message.
 //!
-//! A new text is a message in every language. A new language is a folder in `locales`, and its nouns in `src/analysis/verdict/nouns.txt`.
+//! A new text is a message in every language. A new language is a folder in `locales`, and its nouns in `src/judge/verdict/nouns.txt`.
 //! The build says what is missing.
 
 #[cfg(test)]

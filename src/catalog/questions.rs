@@ -26,7 +26,7 @@ pub(crate) struct Example {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnsweringPreset {
     pub id: &'static str,
-    /// See [`crate::analysis::verdict::Verdict::name`].
+    /// See [`crate::judge::verdict::Verdict::name`].
     pub verdict: &'static str,
 }
 

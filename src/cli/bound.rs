@@ -5,10 +5,10 @@ use super::options::LanguageParser;
 use super::source::ScenarioArgument;
 use super::terminal::{STRONG, painted, print_note, style_of};
 use super::{CliError, output, progress, status};
-use crate::analysis::bound::{
+use crate::base::texts::{self, Language};
+use crate::change::bound::{
     Border, Bound, BoundRow, BoundSearch, BoundState, Number, Outcome, ValueRange, Witness, numbers,
 };
-use crate::base::texts::{self, Language};
 use crate::model::program::Scenario;
 use clap::Args;
 use serde_json::{Value, json};

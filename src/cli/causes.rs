@@ -1,12 +1,12 @@
 //! Prints the causes of a run, each with the events behind it.
 
 use super::terminal::{painted, style_of};
-use crate::analysis::describe;
-use crate::analysis::verdict::{self, Assessment, Finding, UuidNames, Verdict};
-use crate::analysis::why::{Explainer, Explanation};
 use crate::base::fact::EventId;
 use crate::base::texts::{Language, instant};
 use crate::engine::simulation::Trace;
+use crate::judge::describe;
+use crate::judge::verdict::{self, Assessment, Finding, UuidNames, Verdict};
+use crate::judge::why::{Explainer, Explanation};
 use crate::model::program::Scenario;
 use std::collections::BTreeMap;
 use std::io::{self, Write};

@@ -2,16 +2,16 @@
 
 use super::faults;
 use super::workers::{Part, SLICE, Workers, spans, spans_of_sweep};
-use crate::analysis::search::{
-    CheckLimits, CheckOptions, DesignCheck, ShortSweep, SweepObstacle, SweptPoint, events_in_sweep, is_slow_to_sweep,
-    kept_in_sweeps,
-};
-use crate::analysis::verdict::{self, Breach, Verdict};
 use crate::base::limits::QUICK_CHECK_EVENTS;
 use crate::base::texts::Language;
 use crate::engine::simulation::trace::{CrashPoint, Ended};
 use crate::engine::simulation::{Trace, end_of};
+use crate::judge::verdict::{self, Breach, Verdict};
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
+use crate::search::{
+    CheckLimits, CheckOptions, DesignCheck, ShortSweep, SweepObstacle, SweptPoint, events_in_sweep, is_slow_to_sweep,
+    kept_in_sweeps,
+};
 use std::rc::Rc;
 
 pub(super) struct SharedSweep<'a> {

@@ -3,15 +3,15 @@
 use super::address::{PageAddress, fragment};
 use super::faults;
 use super::terminal::{WARNING, painted};
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, DesignResult, Doubt, DoubtKind, Unfinished};
-use crate::analysis::suggest::DoubtAnswers;
 use crate::base::texts::Language;
+use crate::change::suggest::DoubtAnswers;
 use crate::model::program::Scenario;
+use crate::search::{CheckLimits, CheckOptions, DesignCheck, DesignResult, Doubt, DoubtKind, Unfinished};
 use serde::Serialize;
 use std::io::{self, Write};
 use std::rc::Rc;
 
-/// A doubt in JSON. Unlike a [`Doubt`] of the analysis it has one language, and a link.
+/// A doubt in JSON. Unlike a [`Doubt`] of the check it has one language, and a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DoubtReport {
     pub kind: DoubtKind,

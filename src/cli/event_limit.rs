@@ -3,10 +3,10 @@
 //! A run that keeps repeating a delivery, call or failure stops early if it has broken a promise for good, or has nothing left to wait for:
 //! no input, fault or expiry, and it has lasted ten times the longest time in its text.
 
-use crate::analysis::verdict::assess;
 use crate::base::limits::CHECK_EVENTS;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{RepeatedWork, end_of};
+use crate::judge::verdict::assess;
 use crate::language::timers_of;
 use crate::model::program::{Fault, Scenario};
 

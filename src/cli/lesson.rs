@@ -5,10 +5,10 @@ use super::address::{PageAddress, note_missing_address};
 use super::options::LanguageParser;
 use super::source::{ScenarioSource, read_text};
 use super::terminal::{ERROR, GOOD, STRONG, painted, print_warning, with_own_styles};
-use crate::analysis::lessons::{self, Lesson, LessonCheck, LessonError, Solution, Step, Task};
 use crate::base::texts::Language;
 use crate::export::link::learning::{self, LearningLink, LessonLink, LessonSource};
 use crate::language::input;
+use crate::lessons::{self, Lesson, LessonCheck, LessonError, Solution, Step, Task};
 use clap::Args;
 use std::io::Write;
 

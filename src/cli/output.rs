@@ -3,15 +3,15 @@
 use super::causes;
 use super::doubts::DoubtReport;
 use super::terminal::{painted, style_of};
-use crate::analysis::search::{CrashHarm, KEPT_MAX};
-use crate::analysis::suggest;
-use crate::analysis::verdict::{self, Assessment, Verdict};
 use crate::base::texts::{self, Language, instant};
+use crate::change::suggest;
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::Ended;
 use crate::export::json::{SearchReport, SetReport};
+use crate::judge::verdict::{self, Assessment, Verdict};
 use crate::model::draft::Draft;
 use crate::model::program::{Fault, RESTART_DEFAULT, Scenario};
+use crate::search::{CrashHarm, KEPT_MAX};
 use serde::Serialize;
 use std::io::{self, Write};
 
@@ -86,7 +86,7 @@ pub(super) fn assumed_settings(
     scenario: &Scenario,
     length: crate::base::value::Millis,
 ) -> io::Result<()> {
-    let assumed = crate::analysis::describe::assumed_settings(scenario, length, Language::En);
+    let assumed = crate::judge::describe::assumed_settings(scenario, length, Language::En);
     notes(out, &Vec::from_iter(assumed.into_iter().map(|(_, sentence)| sentence)))
 }
 

@@ -5,15 +5,13 @@ use super::doubts::{self, DoubtReport};
 use super::source::ScenarioArgument;
 use super::terminal::{ADDED, REMOVED, STRONG, painted, print_note};
 use super::{CliError, faults, output, progress, status};
-use crate::analysis::edits::{DiffLine, LineChange, Offer, OfferSearch};
-use crate::analysis::search::{
-    CheckLimits, CheckOptions, DesignCheck, DoubtKind, KeptChecks, PointCount, spelling_notes,
-};
-use crate::analysis::verdict::{Verdict, assess};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::texts::Language;
+use crate::change::edits::{DiffLine, LineChange, Offer, OfferSearch};
 use crate::engine::simulation::end_of;
+use crate::judge::verdict::{Verdict, assess};
 use crate::model::program::Scenario;
+use crate::search::{CheckLimits, CheckOptions, DesignCheck, DoubtKind, KeptChecks, PointCount, spelling_notes};
 use clap::Args;
 use serde_json::{Value, json};
 use std::io::{self, Write};

@@ -1,9 +1,9 @@
 //! Errors of a scenario text as a compiler shows them: the source line, a caret, and the edit that cures the error.
 
 use super::terminal::with_own_styles;
-use crate::analysis::load::TextError;
 use crate::base::printable;
 use crate::base::texts::Language;
+use crate::judge::load::TextError;
 use crate::language::Fix;
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Patch, Renderer, Snippet};
 use std::ops::Range;

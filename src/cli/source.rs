@@ -3,10 +3,11 @@
 use super::encoding::decode;
 use super::terminal::{print_note, set_doubt, set_draft};
 use super::{CliError, snippet, unknown_source, worse};
-use crate::analysis::{describe, load};
 use crate::base::texts::{self, Language};
 use crate::catalog::scenarios;
 use crate::export::link;
+use crate::judge::describe;
+use crate::judge::load;
 use crate::language::input::{self, ScenarioPart, TextKind};
 use crate::model::draft::Draft;
 use crate::model::program::Scenario;

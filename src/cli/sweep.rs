@@ -13,17 +13,17 @@ use super::source::ScenarioArgument;
 use super::terminal::{painted, set_doubt, style_of};
 use super::workers::{Threads, Workers};
 use super::{CliError, faults, output, status};
-use crate::analysis::search::{
-    DesignResult, FAULTS_MAX, FaultKinds, SweepObstacle, events_in_sweep, kept_in_sweeps, spelling_notes,
-};
-use crate::analysis::translated::capitalised;
-use crate::analysis::verdict::{Verdict, assess};
 use crate::base::limits::CHECK_EVENTS;
 use crate::base::texts::Language;
+use crate::base::translated::capitalised;
 use crate::engine::simulation::{Trace, end_of, run};
 use crate::export::json::SweepReport;
+use crate::judge::verdict::{Verdict, assess};
 use crate::language::input::ScenarioPart;
 use crate::model::program::Scenario;
+use crate::search::{
+    DesignResult, FAULTS_MAX, FaultKinds, SweepObstacle, events_in_sweep, kept_in_sweeps, spelling_notes,
+};
 use clap::Args;
 use serde::Serialize;
 use shared_search::SharedSearch;

@@ -2,8 +2,8 @@
 //!
 //! Both streams show texts of a scenario as text: see [`inert`].
 
-use crate::analysis::verdict::Verdict;
 use crate::base::printable;
+use crate::judge::verdict::Verdict;
 use anstream::{AutoStream, ColorChoice};
 use clap::builder::styling::{AnsiColor, Style};
 use std::fmt::Display;

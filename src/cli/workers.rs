@@ -17,7 +17,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 /// Stack size of a main thread; parser and evaluator are recursive.
 const STACK_BYTES: usize = 8 << 20;
 
-/// Work between two looks at the other parts, in the units of [`crate::analysis::search::Search::advance`]: some milliseconds.
+/// Work between two looks at the other parts, in the units of [`crate::search::Search::advance`]: some milliseconds.
 pub(super) const SLICE: u64 = 50_000;
 
 /// Each part of a sweep repeats the run without a crash, which only enough crash points pay for.

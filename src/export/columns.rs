@@ -3,10 +3,10 @@
 //! The columns of the run without faults come first, and no fault moves them: what a fault prevents leaves its column empty. What only
 //! happens because of the fault follows at the right.
 
-use crate::analysis::describe::event_table::{EventPlace, event_row};
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::{Event, EventKind};
+use crate::judge::describe::event_table::{EventPlace, event_row};
 
 /// A position on the timeline in half columns from its left end: column `c` begins at `2 * c`, its middle is
 /// `2 * c + 1`.

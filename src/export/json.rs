@@ -7,12 +7,12 @@ mod settings;
 mod state;
 mod value;
 
-use crate::analysis::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};
-use crate::analysis::verdict::{self, Assessment, Finding, Verdict};
-use crate::analysis::why::{Explainer, Explanation};
 use crate::base::texts::Language;
 use crate::engine::simulation::Trace;
+use crate::judge::verdict::{self, Assessment, Finding, Verdict};
+use crate::judge::why::{Explainer, Explanation};
 use crate::model::program::{Fault, Scenario};
+use crate::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};
 use serde::Serialize;
 pub use settings::AssumedSettingReport;
 pub use state::QueueReport;

@@ -21,13 +21,13 @@ mod spoken;
 mod wires;
 mod wiring;
 
-use crate::analysis::excerpt::{self, Excerpt, ItemRun};
-use crate::analysis::journey::{ItemId, Journeys};
-use crate::analysis::story::{self, Breach, Story};
-use crate::analysis::verdict::Assessment;
 use crate::base::fact::EventId;
 use crate::base::texts::Language;
 use crate::engine::simulation::Trace;
+use crate::judge::excerpt::{self, Excerpt, ItemRun};
+use crate::judge::journey::{ItemId, Journeys};
+use crate::judge::story::{self, Breach, Story};
+use crate::judge::verdict::Assessment;
 use crate::model::program::{Fault, Relation, Scenario};
 
 pub use drawing::{Travel, svg};

@@ -9,8 +9,8 @@ mod queues;
 mod renaming;
 
 use super::link::earlier;
-use crate::analysis::translated::capitalised;
 use crate::base::texts::{self, Language};
+use crate::base::translated::capitalised;
 use crate::catalog::scenarios;
 use crate::language::outline::has_same_code;
 use crate::language::parse_if_valid;

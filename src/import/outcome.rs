@@ -1,12 +1,12 @@
 //! Makes a written scenario readable, and finds out what a crash does to it.
 
-use crate::analysis::search::{CheckLimits, CheckOptions, CrashSweep, DesignCheck, Doubt};
-use crate::analysis::verdict::Verdict;
 use crate::base::limits::IMPORT_EVENTS;
 use crate::base::sorting::SharedSort;
 use crate::engine::simulation::end_of;
+use crate::judge::verdict::Verdict;
 use crate::language::{self, FixAction};
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
+use crate::search::{CheckLimits, CheckOptions, CrashSweep, DesignCheck, Doubt};
 use std::cmp::Reverse;
 use std::rc::Rc;
 

@@ -1,8 +1,8 @@
 //! Questions, guesses and unread lines in words.
 
 use super::{GuessKind, Import, ImportGuess, ImportOutcome, ImportQuestion, Row, RowState, SqlNote};
-use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
+use crate::judge::verdict::Verdict;
 use crate::model::draft::Draft;
 
 impl ImportQuestion {

@@ -2,12 +2,12 @@
 
 use super::lessons::{act, looks, step, tone};
 use super::*;
-use crashpoint::analysis::lessons::{self, Task};
 use crashpoint::app::core::session::{Overlay, Tab};
 use crashpoint::app::lesson::LessonMessage;
 use crashpoint::app::lesson::view::{AnswerLook, ReplyTone};
 use crashpoint::app::timeline::layout::{Sheet, TimelineRoom};
 use crashpoint::app::{result, share_menu};
+use crashpoint::lessons::{self, Task};
 
 /// Checks all that a find step hides, too.
 fn assert_design_is_covered(model: &mut Model, place: &str) {
@@ -240,7 +240,7 @@ fn a_changed_design_is_covered_for_a_new_bet() {
     let mut model = won_bet();
     assert!(!model.session.design_controls.shows_outcomes);
     let (text, scenario) = (model.session.text.clone(), model.session.loaded.scenario.clone());
-    let all = crashpoint::analysis::edits::switches::switches(&text, &scenario);
+    let all = crashpoint::change::edits::switches::switches(&text, &scenario);
     let outbox = all.iter().find(|switch| switch.key().starts_with("outbox"));
     let changed = outbox.and_then(|switch| switch.apply(&text, &scenario, "on"));
     act(&mut model, Command::Edit(changed.expect("an outbox").into()));

@@ -2,11 +2,11 @@
 
 use super::lessons::{act, line_of, step, tone};
 use super::*;
-use crashpoint::analysis::edits::moves::Direction;
 use crashpoint::app::core::command::Preference;
 use crashpoint::app::lesson::LessonMessage;
 use crashpoint::app::lesson::view::{ExerciseView, ReplyTone, TaskView, Tool};
 use crashpoint::catalog::challenges;
+use crashpoint::change::edits::moves::Direction;
 use crashpoint::export::link::learning::LessonSource;
 
 /// Opens an exercise, with the best results of earlier visits.

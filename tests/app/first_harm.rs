@@ -2,12 +2,12 @@
 
 use super::generated_systems::{just_opened, opened};
 use super::*;
-use crashpoint::analysis::edits::OfferSearch;
-use crashpoint::analysis::search::{CheckLimits, DesignCheck};
 use crashpoint::app::core::slices::WorkMeter;
 use crashpoint::app::result::view::CardAction;
 use crashpoint::app::result::{AdviceAction, ChangeView, ResultMessage};
 use crashpoint::app::run_view::design_summary::OutcomeTone;
+use crashpoint::change::edits::OfferSearch;
+use crashpoint::search::{CheckLimits, DesignCheck};
 
 const SAGA: &str = include_str!("../fixtures/size/saga.crash");
 const UPLOAD: &str = include_str!("../fixtures/size/upload-without-promise.crash");

@@ -1,7 +1,6 @@
 //! The page under `crashpoint open FILE`.
 
 use crate::{LOST, address, faults, open_at, update, verdict};
-use crashpoint::analysis::verdict::Verdict;
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::kept::StorageRequest;
 use crashpoint::app::core::play_head::PlayHead;
@@ -9,6 +8,7 @@ use crashpoint::app::core::session::Tab;
 use crashpoint::app::following::{FileContent, FollowingMessage};
 use crashpoint::app::import::ImportMessage;
 use crashpoint::app::{Model, view};
+use crashpoint::judge::verdict::Verdict;
 
 const CRASH: &str = "crash after Shop.commit.1 restart 5s";
 const MOVED: &str = "crash after Shop.begin.1 restart 5s";

@@ -4,10 +4,10 @@ use super::layout::{flaws, has_class, shapes};
 use super::random::Random;
 use super::random_user::setting;
 use super::*;
-use crashpoint::analysis::journey::ItemId;
 use crashpoint::app::timeline::layout::{Band, Dot, Sheet, TimelineRoom};
 use crashpoint::app::timeline::view::LaneKind;
 use crashpoint::export::picture::Layout;
+use crashpoint::judge::journey::ItemId;
 use crashpoint::model::program::Point;
 
 /// Name, width in the units of the drawing, and the height that lanes and picture share there.

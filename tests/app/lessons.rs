@@ -1,15 +1,15 @@
 //! Lessons on the page: every step can be played, and links, history and progress follow. The tests compute the solutions.
 
 use super::*;
-use crashpoint::analysis::edits::moves::Direction;
-use crashpoint::analysis::lessons::{self, Attempt, Lesson, Task};
 use crashpoint::app::core::command::Preference;
 use crashpoint::app::core::design_controls::Offered;
 use crashpoint::app::lesson::keys::LessonKey;
 use crashpoint::app::lesson::view::{AnswerLook, LessonView, ReplyTone, TaskView, Tool};
 use crashpoint::app::lesson::{self, LessonMessage, ProgressMark};
 use crashpoint::app::saved::SavedMessage;
+use crashpoint::change::edits::moves::Direction;
 use crashpoint::export::link::learning::LessonSource;
+use crashpoint::lessons::{self, Attempt, Lesson, Task};
 
 /// The right answers are B, A; the line and the crash come after `publish`.
 const OWN: &str = r#"lesson outbox

@@ -1,6 +1,5 @@
 //! The application as the page uses it: messages in, a view out. No browser.
 
-use crashpoint::analysis::verdict::Verdict;
 use crashpoint::app::comparison::ComparisonMessage;
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::play_head::PlayHead;
@@ -10,6 +9,7 @@ use crashpoint::app::timeline::TimelineMessage;
 use crashpoint::app::timeline::view::{Lane, Marker, StripView};
 use crashpoint::app::{Model, PageMessage, View, open, view};
 use crashpoint::base::texts::Language;
+use crashpoint::judge::verdict::Verdict;
 use crashpoint::model::program::FindingKind;
 use std::collections::BTreeMap;
 

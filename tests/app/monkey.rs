@@ -1,7 +1,6 @@
 //! Random input: nothing panics, the page always shows the run of its text, and the address is always its link.
 
 use super::*;
-use crashpoint::analysis::edits::moves::Direction;
 use crashpoint::app::comparison;
 use crashpoint::app::core::session::Overlay;
 use crashpoint::app::data::{self, DataMessage};
@@ -9,6 +8,7 @@ use crashpoint::app::fault_search::{self, FaultSearchMessage};
 use crashpoint::app::lesson::{LessonMessage, keys::LessonKey};
 use crashpoint::app::switches::SwitchesMessage;
 use crashpoint::app::timeline::keys::MarkerKey;
+use crashpoint::change::edits::moves::Direction;
 use crashpoint::engine::simulation::FaultFilter;
 use crashpoint::export::link;
 use crashpoint::model::program::FaultKind;

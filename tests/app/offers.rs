@@ -1,10 +1,10 @@
 //! Offers of the page for a design that fails: repairs, steps and choices.
 
 use super::*;
-use crashpoint::analysis::edits::{LineChange, OfferKind};
 use crashpoint::app::result::{self, ChangeView, view::CardAction};
 use crashpoint::app::{comparison, share_menu};
 use crashpoint::catalog::{challenges, scenarios};
+use crashpoint::change::edits::{LineChange, OfferKind};
 use crashpoint::export::link;
 
 /// A payment that is made again if its message is delivered again.

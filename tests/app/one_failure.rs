@@ -2,10 +2,10 @@
 
 use super::generated_systems::just_opened;
 use super::*;
-use crashpoint::analysis::story::{Breach, BreachKind};
 use crashpoint::app::run_view::ViewContext;
 use crashpoint::app::timeline::view::StepBlock;
 use crashpoint::export::share::{self, Answer, Theme};
+use crashpoint::judge::story::{Breach, BreachKind};
 use crashpoint::model::program::Relation;
 
 const TWO_PARTIES: &str = include_str!("../fixtures/offers/two-parties.crash");
@@ -66,7 +66,7 @@ fn assert_points_at_one_failure(text: &str) {
     let worst = &context.run.assessment.findings[0];
     assert_eq!(breach.finding, worst.kind, "{text}");
 
-    let headline = crashpoint::analysis::verdict::sentence(worst, &context.loaded.scenario, Language::En);
+    let headline = crashpoint::judge::verdict::sentence(worst, &context.loaded.scenario, Language::En);
     assert!(shown.verdict.sentence.starts_with(&headline), "{text}");
     if let Some(first) = shown.verdict.effects.first() {
         assert!(first.is_broken, "{text}");

@@ -1,14 +1,14 @@
 //! A design has one result. Every surface of the page, the command line and the library says the same about the same text.
 
 use super::*;
-use crashpoint::analysis::edits::OfferSearch;
-use crashpoint::analysis::lessons::{Attempt, Examiner, Lesson};
 use crashpoint::app::result::view::CardAction;
 use crashpoint::app::result::{AdviceAction, ResultMessage};
 use crashpoint::app::switches::SwitchesMessage;
 use crashpoint::app::switches::view::TrayContent;
 use crashpoint::app::{comparison, share_menu};
+use crashpoint::change::edits::OfferSearch;
 use crashpoint::language;
+use crashpoint::lessons::{Attempt, Examiner, Lesson};
 use std::io::Write;
 use std::process::Stdio;
 

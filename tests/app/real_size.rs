@@ -219,7 +219,7 @@ fn an_item_is_named_by_the_value_that_its_promise_matches() {
 fn a_report_keeps_the_whole_uuid() {
     let model = opened(UUID);
     let loaded = &model.session.loaded;
-    let subject = crashpoint::analysis::verdict::subject_label(&loaded.run.findings()[0].subject, loaded.program());
+    let subject = crashpoint::judge::verdict::subject_label(&loaded.run.findings()[0].subject, loaded.program());
     assert_eq!(subject, "outbox 00000000-0000-4000-8000-000000000001");
 }
 

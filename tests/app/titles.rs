@@ -261,7 +261,7 @@ fn each_switch_of_a_story_is_told_in_its_own_words() {
     {
         let model = preset(id);
         let loaded = &model.session.loaded;
-        for switch in crashpoint::analysis::edits::switches::switches(&loaded.text, &loaded.scenario) {
+        for switch in crashpoint::change::edits::switches::switches(&loaded.text, &loaded.scenario) {
             for choice in switch
                 .choices()
                 .iter()

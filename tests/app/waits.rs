@@ -2,9 +2,9 @@
 
 use super::generated_systems::opened;
 use super::*;
-use crashpoint::analysis::edits::{Offer, OfferSearch};
 use crashpoint::app::core::slices::{SLICE, WorkMeter};
 use crashpoint::app::result::{AdviceAction, ResultMessage};
+use crashpoint::change::edits::{Offer, OfferSearch};
 use crashpoint::export::share::AnswerTask;
 
 const SLOW_FIX: &str = include_str!("../fixtures/waits/slow-fix.crash");
@@ -40,7 +40,7 @@ fn names(offers: &[Offer]) -> Vec<String> {
 
 /// The crash points that hold, and all.
 fn count(text: &str) -> (usize, usize) {
-    use crashpoint::analysis::search::{CheckLimits, DesignCheck};
+    use crashpoint::search::{CheckLimits, DesignCheck};
     let scenario = crashpoint::language::parse(text).expect("a scenario").into();
     let count = DesignCheck::new(&scenario, &[], CheckLimits::events(10_000))
         .finish()

@@ -4,11 +4,11 @@
 
 use crate::support;
 use crate::support::whole_sweep;
-use crashpoint::analysis::verdict;
 use crashpoint::app::picker::patterns::PATTERNS;
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
 use crashpoint::export::json::{RunReport, SweepReport};
+use crashpoint::judge::verdict;
 use crashpoint::model::program::{Design, Fault, RESTART_DEFAULT, Scenario};
 use std::fmt::Write;
 use std::rc::Rc;

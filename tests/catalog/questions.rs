@@ -2,11 +2,11 @@
 
 use crate::support;
 use crate::support::whole_sweep;
-use crashpoint::analysis::verdict::{Verdict, assess};
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios::{self, Preset};
 use crashpoint::cli::site::{Question, ShortAnswer, questions};
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
+use crashpoint::judge::verdict::{Verdict, assess};
 use crashpoint::model::program::Program;
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -267,7 +267,7 @@ fn a_program_without_the_page_says_how_to_get_it() {
 #[test]
 fn lessons_predictions_and_plain_pages_open() {
     let folder = folder();
-    let lesson = &crashpoint::analysis::lessons::all()[0];
+    let lesson = &crashpoint::lessons::all()[0];
     folder.write("my.lesson", &lesson.source);
     let step = format!("#learn/{}/{}", lesson.id, lesson.steps[1].id);
     for (argument, fragment) in [

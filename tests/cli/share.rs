@@ -114,7 +114,7 @@ fn a_picture_of_any_run_has_large_type_within_its_borders() {
             let picture = out(&[id, "--as", "svg", "--theme", theme]);
             assert!(words.iter().all(|word| picture.contains(word)), "{id}: {picture}");
             assert!(!picture.contains('…'), "{id}: a text is cut: {picture}");
-            // The system picture has its own coordinates, which tests/analysis/picture checks.
+            // The system picture has its own coordinates, which tests/judge/picture checks.
             let (around, system) = picture.split_once("<g transform").expect("the system picture");
             let scale = system
                 .split(['(', ')'])

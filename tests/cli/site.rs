@@ -1,10 +1,10 @@
 //! Plain pages: complete, valid and linked, in every language.
 
-use crashpoint::analysis::lessons;
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::cli::site::{self, SiteFile, questions};
 use crashpoint::export::link;
+use crashpoint::lessons;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::sync::LazyLock;

@@ -2,9 +2,9 @@
 
 use super::{File, crashpoint, json, out};
 use crate::support::whole_sweep;
-use crashpoint::analysis::search::{FaultFilter, Search, SearchQuery, TriedSet};
 use crashpoint::base::texts::Language;
 use crashpoint::export::json::SearchReport;
+use crashpoint::search::{FaultFilter, Search, SearchQuery, TriedSet};
 use std::rc::Rc;
 
 /// Each order is saved, then sent: a crash between the two loses it.

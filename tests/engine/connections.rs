@@ -1,9 +1,9 @@
 //! The end of a connection, whatever its reason: no part of a transaction takes effect alone, and the program sees an error.
 
 use crate::support::{faults, read, run_text};
-use crashpoint::analysis::verdict;
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
+use crashpoint::judge::verdict;
 
 /// The results are model-labelled, from the sources that each text names.
 #[test]

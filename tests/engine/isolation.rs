@@ -2,10 +2,10 @@
 
 use crate::support;
 use crate::support::sweep;
-use crashpoint::analysis::verdict::judge;
 use crashpoint::base::value::Value;
 use crashpoint::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, Trace, World, run};
+use crashpoint::judge::verdict::judge;
 use crashpoint::language;
 use crashpoint::model::expression::ErrorClass;
 use crashpoint::model::program::{FindingKind, Scenario};

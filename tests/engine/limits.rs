@@ -1,10 +1,10 @@
 //! SQL stays within the limits.
 
-use crashpoint::analysis::load;
-use crashpoint::analysis::verdict::{Verdict, assess};
 use crashpoint::base::limits;
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::run;
+use crashpoint::judge::load;
+use crashpoint::judge::verdict::{Verdict, assess};
 
 /// A scenario with a table `ten` of the numbers 0 to 9, and these lines from line 7 on.
 fn with_lines(lines: &str) -> String {

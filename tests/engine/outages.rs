@@ -2,13 +2,13 @@
 
 use crate::support;
 use crate::support::{kinds, read, run_text, traced};
-use crashpoint::analysis::search::{FaultFilter, Search, SearchAnswer, SearchQuery};
-use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::run;
 use crashpoint::engine::simulation::trace::EventKind;
+use crashpoint::judge::verdict;
 use crashpoint::language;
 use crashpoint::model::program::Fault;
+use crashpoint::search::{FaultFilter, Search, SearchAnswer, SearchQuery};
 use std::rc::Rc;
 
 /// An inbox whose handler is `body`; the queue has `rules`.

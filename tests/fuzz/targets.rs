@@ -1,10 +1,11 @@
 //! The bodies of the fuzz targets. Each panics if the product breaks a rule, and returns true if it could read the input.
 
-use crashpoint::analysis::{load, verdict};
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation;
 use crashpoint::export::link;
 use crashpoint::import::{self, ImportAnswers};
+use crashpoint::judge::load;
+use crashpoint::judge::verdict;
 use crashpoint::language;
 use crashpoint::model::program::Fault;
 

@@ -2,7 +2,7 @@
 
 use super::grammar::indentation;
 use super::properties;
-use crashpoint::analysis::load;
+use crashpoint::judge::load;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 

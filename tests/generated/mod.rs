@@ -29,7 +29,7 @@ const SEEDS: u64 = 60;
 pub fn valid_text(seed: u64) -> Option<String> {
     let mut text = String::new();
     scenario::write(&Grammar::read(), seed, &mut text);
-    crashpoint::analysis::load::read(&text).is_ok().then_some(text)
+    crashpoint::judge::load::read(&text).is_ok().then_some(text)
 }
 
 fn variable(name: &str) -> Option<u64> {

@@ -4,17 +4,17 @@
 
 use super::EVENTS_MAX;
 use super::transactions::no_write_leaves_its_transaction;
-use crate::analysis::causes::claims;
+use crate::judge::causes::claims;
 use crate::support::{self, random::Random};
-use crashpoint::analysis::journey::{ItemId, Journeys};
-use crashpoint::analysis::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};
-use crashpoint::analysis::story::{Story, breaches};
-use crashpoint::analysis::verdict::{Assessment, Finding, FindingDetails, Subject, Verdict, assess};
-use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::trace::Ended;
 use crashpoint::engine::simulation::{Trace, end_of, run};
+use crashpoint::judge::journey::{ItemId, Journeys};
+use crashpoint::judge::story::{Story, breaches};
+use crashpoint::judge::verdict::{Assessment, Finding, FindingDetails, Subject, Verdict, assess};
+use crashpoint::judge::why::Explainer;
 use crashpoint::model::program::{FindingKind, Scenario};
+use crashpoint::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -3,9 +3,9 @@
 use super::EVENTS_MAX;
 use super::grammar::{Grammar, Writer};
 use crate::support;
-use crashpoint::analysis::load;
 use crashpoint::engine::simulation::trace::StepOccurrence;
 use crashpoint::engine::simulation::{FaultFilter, run};
+use crashpoint::judge::load;
 use crashpoint::model::program::{Scenario, product};
 
 /// Writes into the caller's text, which stays if one of the runs here panics.

@@ -4,9 +4,9 @@ use super::failure::{Failure, caught, property};
 use super::grammar::Grammar;
 use super::properties::{self, Run};
 use super::scenario;
-use crashpoint::analysis::load;
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
+use crashpoint::judge::load;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 

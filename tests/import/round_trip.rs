@@ -2,10 +2,10 @@
 
 use crate::support::sample;
 use crate::support::whole_sweep;
-use crashpoint::analysis::verdict::Verdict;
 use crashpoint::engine::simulation::EVENTS_MAX;
 use crashpoint::export::mermaid;
 use crashpoint::import::{ImportAnswers, diagrams, import};
+use crashpoint::judge::verdict::Verdict;
 use crashpoint::language;
 use crashpoint::model::program::Scenario;
 use std::rc::Rc;

@@ -1,9 +1,9 @@
 //! Scripts become databases. Nothing is lost, moved or invented without a note.
 
-use crashpoint::analysis::load;
 use crashpoint::base::limits;
 use crashpoint::base::texts::Language;
 use crashpoint::import::{Import, ImportAnswers, import_text};
+use crashpoint::judge::load;
 use crashpoint::language::input::{self, TextKind};
 
 fn imported(script: &str, keeps_values: bool) -> Import {

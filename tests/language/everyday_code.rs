@@ -1,6 +1,6 @@
 //! Code as real outboxes have it: `continue`, JSON, generated values, and the parts of a migration that get a correction.
 
-use crate::analysis::offers::offers;
+use crate::change::offers::offers;
 use crate::support;
 use crate::texts::{command, fixture, headline, swept};
 use crashpoint::language::parse;

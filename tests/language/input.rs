@@ -162,7 +162,7 @@ fn the_scenarios_of_save_all_and_of_markdown_have_their_places() {
 #[test]
 fn initial_rows_that_break_a_key_are_an_error_at_their_database() {
     let text = "scenario s\ndatabase shop\n  table t (id int primary key)\n  insert into t (id) values (1), (1)\n";
-    let errors = crashpoint::analysis::load::read(text).expect_err("a duplicate key");
+    let errors = crashpoint::judge::load::read(text).expect_err("a duplicate key");
     let said = errors[0].to_string();
     assert!(said.starts_with("line 2") && said.contains("duplicate key"), "{said}");
 }

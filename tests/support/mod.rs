@@ -9,9 +9,9 @@ mod sweeps;
 pub use golden::golden;
 pub use sweeps::{sweep, whole_sweep};
 
-use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{EVENTS_MAX, Trace, run};
+use crashpoint::judge::verdict;
 use crashpoint::language;
 use crashpoint::model::program::{Fault, Scenario};
 
@@ -66,5 +66,5 @@ pub fn kinds(text: &str) -> Vec<&'static str> {
 
 /// The names of all edits that an offer can have.
 pub fn edit_names() -> Vec<&'static str> {
-    Vec::from_iter(crashpoint::analysis::edits::EDITS.iter().map(|edit| edit.name))
+    Vec::from_iter(crashpoint::change::edits::EDITS.iter().map(|edit| edit.name))
 }

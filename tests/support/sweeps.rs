@@ -1,10 +1,10 @@
 //! Sweeps that are run to their end.
 #![allow(dead_code, reason = "each program uses its own part")]
 
-use crashpoint::analysis::search::{CheckOptions, CrashSweep};
 use crashpoint::engine::simulation::trace::Ended;
 use crashpoint::engine::simulation::{ExplorationControl, ExplorationPlan, ExploredSet, Explorer, FaultFilter, World};
 use crashpoint::model::program::{Fault, Program, Scenario};
+use crashpoint::search::{CheckOptions, CrashSweep};
 use std::rc::Rc;
 
 /// Tries one crash at each crash point. `events_max` limits the run without a crash.

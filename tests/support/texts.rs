@@ -1,11 +1,11 @@
 //! Fixtures and presets as texts, and what the library and the program say about them.
 
 use crate::support;
-use crashpoint::analysis::verdict::{Assessment, assess};
-use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{Trace, run};
+use crashpoint::judge::verdict::{Assessment, assess};
+use crashpoint::judge::why::Explainer;
 use std::io::Write;
 use std::process::Stdio;
 

@@ -2,11 +2,11 @@
 //!
 //! Computed by a sweep that is bounded as the previews are. What would take too long is left open and shown as such.
 
-use crate::analysis::search::{CheckStage, DesignResult, StagedCheck, SweptPoint, kept_in_sweeps};
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::slices::SLICE;
 use crate::base::value::Name;
 use crate::model::program::{Fault, Point, Side};
+use crate::search::{CheckStage, DesignResult, StagedCheck, SweptPoint, kept_in_sweeps};
 
 /// Events of all tried runs of one design together at most: some 100 ms in Wasm.
 const SWEEP_EVENTS_MAX: usize = crate::base::limits::COMPARISON_EVENTS;

@@ -1,10 +1,10 @@
 //! One of the compared designs: its run under the common faults, its costs, and the results of crashes elsewhere.
 
 use super::crash_sweep::DesignSweep;
-use crate::analysis::costs::Costs;
-use crate::analysis::load::TextError;
 use crate::app::core::design_text::{same_design, scenario_id, with_faults_of};
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
+use crate::judge::costs::Costs;
+use crate::judge::load::TextError;
 use crate::model::program::{Fault, MissingSite};
 use std::rc::Rc;
 

@@ -5,7 +5,6 @@
 
 use super::crash_sweep::{CrashPointGroups, DesignSweep};
 use super::design::ComparedDesign;
-use crate::analysis::search::{KeptChecks, StagedCheck};
 use crate::app::core::command::Command;
 use crate::app::core::design_text::{as_written, same_design, scenario_id};
 use crate::app::core::play_head::PlayHead;
@@ -15,6 +14,7 @@ use crate::app::core::session::{Session, Tab};
 use crate::base::texts::{self, Language};
 use crate::export::link::{BEFORE_MARK, SharedComparison, unmarked};
 use crate::export::title::Title;
+use crate::search::{KeptChecks, StagedCheck};
 use std::rc::Rc;
 
 pub const TAB: Tab = Tab("designs");

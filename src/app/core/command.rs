@@ -1,6 +1,5 @@
 //! Commands: what a feature or one of its components asks of the root. Effects: what the root asks of the browser.
 
-use crate::analysis::edits::Offer;
 use crate::app::core::kept::{StorageRequest, TextBehindAddress};
 use crate::app::core::play_head::{PlayHead, Speed};
 use crate::app::core::scenario::LoadedScenario;
@@ -8,6 +7,7 @@ use crate::app::core::search_protocol::WorkerCommand;
 use crate::app::core::session::Reload;
 use crate::app::core::values::{MarkerId, NoticeId, NoticeKind, Overlay, Tab, ThemeChoice};
 use crate::base::texts::Language;
+use crate::change::edits::Offer;
 use crate::model::program::Fault;
 use std::rc::Rc;
 

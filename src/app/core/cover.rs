@@ -1,9 +1,9 @@
 //! The results that the page keeps from a reader who is to predict or find them.
 
-use crate::analysis::verdict;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::scenario::LoadedScenario;
 use crate::base::texts::{self, Language};
+use crate::judge::verdict;
 
 /// The sentence of a covered result: the scenario's own words for its promise, or else the beginning of each promise as written.
 pub fn promised(loaded: &LoadedScenario, language: Language) -> String {

@@ -1,7 +1,5 @@
 //! The presets as the picker shows them, each read once.
 
-use crate::analysis::describe;
-use crate::analysis::verdict::Verdict;
 use crate::app::core::design_text::{same_design, scenario_id};
 use crate::app::core::values::Opening;
 use crate::base::sorting::SharedSort;
@@ -9,6 +7,8 @@ use crate::base::texts::{self, Language};
 use crate::base::value::Name;
 use crate::catalog::challenges;
 use crate::catalog::scenarios::{self, Preset};
+use crate::judge::describe;
+use crate::judge::verdict::Verdict;
 use crate::model::program::FaultKind;
 use crate::model::program::{FindingKind, Scenario, SentencePart};
 use std::cell::OnceCell;

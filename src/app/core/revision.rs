@@ -2,11 +2,11 @@
 
 use super::design_text::same_design;
 use super::scenario::bare;
-use crate::analysis::edits::Offer;
-use crate::analysis::search::kept_in_sweeps;
 use crate::base::texts::Language;
+use crate::change::edits::Offer;
 use crate::language::outline::has_same_code;
 use crate::language::parse_if_valid;
+use crate::search::kept_in_sweeps;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

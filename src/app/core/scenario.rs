@@ -1,13 +1,5 @@
 //! A text without errors, its run and the verdict on it.
 
-use crate::analysis::excerpt::{Excerpt, ItemRun, LargeRun};
-use crate::analysis::journey::ItemId;
-use crate::analysis::journey::Journeys;
-use crate::analysis::load::{self, TextError};
-use crate::analysis::search::CheckLimits;
-use crate::analysis::story::Decisive;
-use crate::analysis::verdict::{self, Assessment, Finding, Verdict};
-use crate::analysis::why::{Explainer, Explanation};
 use crate::app::core::highlight::{self, Piece};
 use crate::app::core::values::MarkerId;
 use crate::base::fact::EventId;
@@ -16,9 +8,17 @@ use crate::engine::simulation::trace::{Ended, Event, EventKind, InstanceId};
 use crate::engine::simulation::{self, Trace};
 use crate::export::columns::{TimelineColumns, UndisturbedRun};
 use crate::export::title::Title;
+use crate::judge::excerpt::{Excerpt, ItemRun, LargeRun};
+use crate::judge::journey::ItemId;
+use crate::judge::journey::Journeys;
+use crate::judge::load::{self, TextError};
+use crate::judge::story::Decisive;
+use crate::judge::verdict::{self, Assessment, Finding, Verdict};
+use crate::judge::why::{Explainer, Explanation};
 use crate::language::edit;
 use crate::model::draft::Draft;
 use crate::model::program::{Fault, FaultLine, Program, Scenario};
+use crate::search::CheckLimits;
 use std::cell::OnceCell;
 use std::rc::Rc;
 

@@ -1,9 +1,9 @@
 //! Messages between the page and the search worker. They travel as JSON, because the browser cannot copy Rust values.
 
-use crate::analysis::search::{FaultFilter, SearchProgress};
-use crate::analysis::verdict::Verdict;
+use crate::judge::verdict::Verdict;
 use crate::language::edit;
 use crate::model::program::Fault;
+use crate::search::{FaultFilter, SearchProgress};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 

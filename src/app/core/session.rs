@@ -1,8 +1,5 @@
 //! The open text and how it is looked at. Features read it; the root changes it by their commands.
 
-use crate::analysis::load::TextError;
-use crate::analysis::search::KeptChecks;
-use crate::analysis::verdict::Verdict;
 use crate::app::core::cover::Cover;
 use crate::app::core::design_controls::{DesignControls, Offered};
 use crate::app::core::history::History;
@@ -15,6 +12,9 @@ use crate::app::core::scenario::{DESIGN_LIMITS, LoadedScenario};
 use crate::base::fact::EventId;
 use crate::base::texts::Language;
 use crate::export::columns::HalfColumns;
+use crate::judge::load::TextError;
+use crate::judge::verdict::Verdict;
+use crate::search::KeptChecks;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -26,8 +26,7 @@ pub enum Opening {
 impl Opening {
     /// The first step of the lesson in this text, if it is one.
     pub fn of_lesson(text: &str) -> Option<Opening> {
-        crate::analysis::lessons::is_lesson(text)
-            .then(|| Opening::Lesson(LessonLink::start(LessonSource::Text(text.into()))))
+        crate::lessons::is_lesson(text).then(|| Opening::Lesson(LessonLink::start(LessonSource::Text(text.into()))))
     }
 }
 

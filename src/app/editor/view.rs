@@ -1,6 +1,5 @@
 //! The view of the editor: the highlighted text, with notes left of each line.
 
-use crate::analysis::load::TextError;
 use crate::app::core::highlight::{self, Piece};
 use crate::app::core::session::{MarkerId, Tab};
 use crate::app::core::values::LineMark;
@@ -8,6 +7,7 @@ use crate::app::run_view::ViewContext;
 use crate::base::sorting::Inserting;
 use crate::base::texts;
 use crate::engine::simulation::trace::{Event, EventKind};
+use crate::judge::load::TextError;
 use crate::model::program::Instruction;
 use std::collections::BTreeMap;
 use std::ops::Range;

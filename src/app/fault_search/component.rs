@@ -1,11 +1,11 @@
 //! The search for the smallest set of faults that breaks a promise: its settings, progress and result.
 
-use crate::analysis::verdict::Verdict;
 use crate::app::fault_search::FaultSearchMessage;
 use crate::app::fault_search::view;
 use crate::app::ui::browser;
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
+use crate::judge::verdict::Verdict;
 use pairs::Pairs;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! Verdicts on every pair of faults, as far as they are known.
 
-use crate::analysis::verdict::Verdict;
+use crate::judge::verdict::Verdict;
 
 /// A triangle: for each pair of faults, and on its edge for each fault alone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

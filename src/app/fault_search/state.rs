@@ -4,8 +4,6 @@
 //! faults that were put on the timeline from here. Its other faults are in every run.
 
 use super::pairs::PairMap;
-use crate::analysis::search::{FaultFilter, SearchProgress, SearchStage};
-use crate::analysis::verdict::Finding;
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::kept::DocumentId;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, bare};
@@ -13,8 +11,10 @@ use crate::app::core::search_protocol::{SearchRequest, SearchResult, SearchUpdat
 use crate::app::core::session::{Session, Tab};
 use crate::base::texts;
 use crate::export::columns::UndisturbedRun;
+use crate::judge::verdict::Finding;
 use crate::language::{self, edit};
 use crate::model::program::{Fault, FaultKind, Scenario};
+use crate::search::{FaultFilter, SearchProgress, SearchStage};
 use std::rc::Rc;
 
 pub const TAB: Tab = Tab("search");

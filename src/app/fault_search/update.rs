@@ -2,12 +2,12 @@
 
 use super::state::FaultSearchState;
 use super::view::announcement;
-use crate::analysis::search::{FAULTS_MAX, FaultFilter, SearchStage};
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::search_protocol::{SearchResult, SearchUpdate, WorkerCommand};
 use crate::app::core::session::{NoticeKind, Session};
 use crate::app::run_view::ViewContext;
 use crate::model::program::Fault;
+use crate::search::{FAULTS_MAX, FaultFilter, SearchStage};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FaultSearchMessage {

@@ -1,14 +1,14 @@
 //! The search and the map of pairs, as shown.
 
 use super::state::{FaultSearchState, StartedSearch, TAB};
-use crate::analysis::describe;
-use crate::analysis::search::{FAULTS_MAX, FaultFilter, KEPT_MAX, SearchProgress, SearchStage};
-use crate::analysis::verdict;
-use crate::analysis::verdict::Verdict;
 use crate::app::core::search_protocol::SearchResult;
 use crate::app::run_view::ViewContext;
 use crate::base::texts::{self, Language, grouped};
+use crate::judge::describe;
+use crate::judge::verdict;
+use crate::judge::verdict::Verdict;
 use crate::model::program::Fault;
+use crate::search::{FAULTS_MAX, FaultFilter, KEPT_MAX, SearchProgress, SearchStage};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;

@@ -1,6 +1,5 @@
 //! Makes a search in slices and reports after each.
 
-use crate::analysis::search::{Search, SearchAnswer, SearchQuery, TriedSet};
 use crate::app::core::scenario::bare;
 use crate::app::core::search_protocol::{SearchRequest, SearchResult, SearchUpdate};
 use crate::app::core::slices::WorkBudget;
@@ -8,6 +7,7 @@ use crate::engine::simulation;
 use crate::engine::simulation::trace::Ended;
 use crate::language;
 use crate::model::program::Fault;
+use crate::search::{Search, SearchAnswer, SearchQuery, TriedSet};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -41,7 +41,7 @@ impl SearchWorker {
         let events = u32::try_from(without.events.len()).unwrap_or(USUAL_MAX);
         let question = SearchQuery {
             faults_min: 0,
-            faults_max: request.faults_max.clamp(1, crate::analysis::search::FAULTS_MAX),
+            faults_max: request.faults_max.clamp(1, crate::search::FAULTS_MAX),
             standing: bare(&scenario.faults),
             orders: request.orders,
             whole: request.whole,

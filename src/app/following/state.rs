@@ -1,11 +1,11 @@
 //! The followed file, and the commands that show its latest save.
 
-use crate::analysis::load;
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::design_text::{faults_of, same_design};
 use crate::app::core::kept::DocumentId;
 use crate::app::core::session::{FileNotice, Greeting, NoticeKind, Reload, Session, Tab};
 use crate::export::link::{SharedScenario, SharedView};
+use crate::judge::load;
 use crate::language::fault_lines::is_fault_line;
 use std::rc::Rc;
 

@@ -4,7 +4,6 @@ use super::receiving::{import, receive};
 use super::rewriting::rewritten;
 use super::source::ImportInput;
 use super::state::ImportState;
-use crate::analysis::load;
 use crate::app::core::carried;
 use crate::app::core::command::{Command, Effect, Opening};
 use crate::app::core::play_head::PlayHead;
@@ -13,6 +12,7 @@ use crate::base::texts;
 use crate::export::link::SharedComparison;
 use crate::export::mermaid;
 use crate::import::{self, AnswerKind, QuestionId, RowId, TableError};
+use crate::judge::load;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,5 @@
 //! The reader's attempt at the open step, and its grade. Both the grade and a solution are computed in slices.
 
-use crate::analysis::edits::moves::{Direction, Refusal};
-use crate::analysis::edits::switches::switches;
-use crate::analysis::lessons::{
-    Attempt, Examiner, Grade, Lesson, LessonCheck, LessonError, Repair, Scene, Standing, Step, Target, Task,
-};
 use crate::app::core::command::Command;
 use crate::app::core::cover::Cover;
 use crate::app::core::design_controls::{DesignControls, Offered};
@@ -12,6 +7,11 @@ use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::Session;
 use crate::app::core::slices::{SLICE, Sliced};
 use crate::catalog::challenges::Challenge;
+use crate::change::edits::moves::{Direction, Refusal};
+use crate::change::edits::switches::switches;
+use crate::lessons::{
+    Attempt, Examiner, Grade, Lesson, LessonCheck, LessonError, Repair, Scene, Standing, Step, Target, Task,
+};
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]

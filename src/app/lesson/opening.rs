@@ -3,7 +3,6 @@
 use super::exam::Exam;
 use super::state::LessonState;
 use super::visit::{Visit, VisitKind, link_to};
-use crate::analysis::lessons::{self, Lesson, LessonCheck, LessonError, SOLVED_WITH_HELP};
 use crate::app::core::command::Command;
 use crate::app::core::design_text::same_design;
 use crate::app::core::kept::DocumentId;
@@ -11,6 +10,7 @@ use crate::app::core::session::{NoticeKind, Session};
 use crate::app::core::slices::Sliced;
 use crate::base::texts::{self, Language};
 use crate::export::link::learning::{LessonLink, LessonSource, Round};
+use crate::lessons::{self, Lesson, LessonCheck, LessonError, SOLVED_WITH_HELP};
 use std::rc::Rc;
 
 /// Errors of a lesson that a notice lists.

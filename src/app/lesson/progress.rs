@@ -1,9 +1,9 @@
 //! The steps that the reader has done, as the browser stores them.
 
-use crate::analysis::lessons::Lesson;
 use crate::app::core::command::{Command, Effect, Preference};
 use crate::catalog::challenges;
 use crate::export::link::learning::LessonSource;
+use crate::lessons::Lesson;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,7 +2,6 @@
 
 use super::progress::Progress;
 use super::visit::{Visit, VisitKind};
-use crate::analysis::lessons::{Lesson, LessonCheck};
 use crate::app::core::cover::Cover;
 use crate::app::core::design_controls::DesignControls;
 use crate::app::core::design_text::same_design;
@@ -10,6 +9,7 @@ use crate::app::core::session::{Overlay, Session};
 use crate::app::core::slices::Sliced;
 use crate::export::link::learning::{self, LessonSource};
 use crate::export::link::{self, LinkError, SharedScenario, SharedView};
+use crate::lessons::{Lesson, LessonCheck};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

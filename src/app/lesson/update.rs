@@ -7,12 +7,12 @@ use super::progress::{Progress, ProgressMark};
 use super::state::{DIALOG, LessonState};
 use super::view::announcement;
 use super::visit::{Visit, VisitKind, go_to};
-use crate::analysis::edits::moves::{Direction, move_step};
-use crate::analysis::lessons::{self, Attempt, Standing, Target, Task};
 use crate::app::core::command::{Command, Effect, Opening, Preference};
 use crate::app::core::session::Session;
 use crate::app::core::slices::SLICE;
+use crate::change::edits::moves::{Direction, move_step};
 use crate::export::link::learning::{LessonSource, Round};
+use crate::lessons::{self, Attempt, Standing, Target, Task};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonMessage {

@@ -5,12 +5,12 @@ use super::keys::LessonKey;
 use super::progress::ProgressMark;
 use super::state::LessonState;
 use super::visit::Visit;
-use crate::analysis::lessons::{Standing, Target, Task};
 use crate::app::core::design_text::same_design;
 use crate::app::core::kept::DocumentId;
 use crate::app::core::session::Session;
 use crate::base::texts::{self, Language};
 use crate::export::link::learning::{LessonSource, Round};
+use crate::lessons::{Standing, Target, Task};
 use std::rc::Rc;
 
 mod listing;

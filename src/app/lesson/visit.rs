@@ -2,13 +2,13 @@
 
 use super::exam::Exam;
 use super::progress::{Progress, ProgressMark, is_exercises};
-use crate::analysis::lessons::{self, Lesson};
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::cover::Cover;
 use crate::app::core::design_controls::DesignControls;
 use crate::app::core::kept::DocumentId;
 use crate::export::link::LinkError;
 use crate::export::link::learning::{LessonLink, LessonSource, Round};
+use crate::lessons::{self, Lesson};
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]

@@ -1,8 +1,8 @@
 //! Filters of the picker: verdict, pattern and system.
 
-use crate::analysis::verdict::Verdict;
 use crate::app::core::presets::PresetEntry;
 use crate::base::sorting::SharedSort;
+use crate::judge::verdict::Verdict;
 use std::rc::Rc;
 
 /// An empty text and `None` let every scenario pass.

@@ -4,12 +4,12 @@ mod signs;
 
 use super::view::PictureView;
 use super::{boxes, fit};
-use crate::analysis::journey::ItemId;
 use crate::app::core::design_text::same_design;
 use crate::app::ui::browser;
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
 use crate::export::picture::{self, Layout, Motion, Palette, Travel};
+use crate::judge::journey::ItemId;
 use gloo::events::EventListener;
 use signs::ScrollSigns;
 use std::rc::Rc;

@@ -1,8 +1,6 @@
 //! The scene at the play head, and the room for it.
 
 use super::boxes::{PictureBox, boxes};
-use crate::analysis::journey::ItemId;
-use crate::analysis::verdict::PromiseCount;
 use crate::app::core::design_text::same_design;
 use crate::app::core::play_head::PlayHead;
 use crate::app::run_view::ViewContext;
@@ -10,6 +8,8 @@ use crate::base::texts;
 use crate::catalog::scenarios;
 use crate::engine::simulation::Lineage;
 use crate::export::picture::{self, Moment, PicturedRun, Room, Scene, Wiring};
+use crate::judge::journey::ItemId;
+use crate::judge::verdict::PromiseCount;
 use std::rc::Rc;
 
 /// Items that can be followed by keys.

@@ -3,15 +3,15 @@
 
 use super::null_test::NullTest;
 use super::renaming::Renaming;
-use crate::analysis::search::{CheckLimits, DesignCheck, Doubt, misleading_spellings};
-use crate::analysis::suggest;
-use crate::analysis::suggest::{BrokenPromise, CatchingSearch, Suggestion};
-use crate::analysis::verdict::{Note, Verdict};
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::app::core::slices::{SLICE, Sliced};
+use crate::change::suggest;
+use crate::change::suggest::{BrokenPromise, CatchingSearch, Suggestion};
+use crate::judge::verdict::{Note, Verdict};
 use crate::language::edit;
 use crate::model::program::{Fault, FaultKind, FaultLocation, Point, Scenario};
+use crate::search::{CheckLimits, DesignCheck, Doubt, misleading_spellings};
 use std::rc::Rc;
 
 /// Limit of events of all crashes that are tried to find the weak place.

@@ -2,13 +2,13 @@
 //! only on request: the search would otherwise follow every drag.
 
 use super::design::DesignState;
-use crate::analysis::edits::early_search::{EarlySearch, ListedOffer, OfferState};
-use crate::analysis::edits::{DiffLine, Offer, OfferKind};
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::slices::{SLICE, Sliced};
 use crate::app::run_view::design_summary::{DesignSummary, OutcomeTone};
 use crate::base::texts::{self, Language};
 use crate::catalog::challenges;
+use crate::change::edits::early_search::{EarlySearch, ListedOffer, OfferState};
+use crate::change::edits::{DiffLine, Offer, OfferKind};
 use std::rc::Rc;
 
 /// Shows each offer with its difference and its caveats. An offer is taken only from here.

@@ -2,8 +2,6 @@
 //!
 //! It is as high as the longest result that moving the fault can give. Of the further sentences it has those that fit; *Why* has all.
 
-use crate::analysis::journey::ChainLink;
-use crate::analysis::verdict::Verdict as Outcome;
 use crate::app::core::command::Command;
 use crate::app::core::kept::DocumentId;
 use crate::app::result::view::{self, CardAction, NoteView, OfferView};
@@ -14,6 +12,8 @@ use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
 use crate::base::sentences::sentences;
 use crate::base::texts::{self, Language};
+use crate::judge::journey::ChainLink;
+use crate::judge::verdict::Verdict as Outcome;
 use crate::model::draft::Draft;
 use effects::Effects;
 use std::rc::Rc;

@@ -1,19 +1,19 @@
 //! The design behind the run: the result of one crash at each of its crash points. A healthy run says nothing about these.
 
-use crate::analysis::search::deciding_defaults::DecidingDefaults;
-use crate::analysis::search::{CheckStage, CrashHarm, DesignResult, Doubt, KeptChecks, StagedCheck, kept_in_sweeps};
-use crate::analysis::suggest::DoubtAnswers;
-use crate::analysis::verdict::Verdict;
 use crate::app::core::design_text::same_design;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::app::core::slices::{SLICE, Sliced, WorkMeter};
 use crate::app::run_view::design_summary::{DesignSummary, OutcomeTone};
 use crate::base::texts;
+use crate::change::suggest::DoubtAnswers;
 use crate::export::columns::UndisturbedRun;
 use crate::export::share::with_only_crash;
+use crate::judge::verdict::Verdict;
 use crate::model::program::product::ProductDefault;
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
+use crate::search::deciding_defaults::DecidingDefaults;
+use crate::search::{CheckStage, CrashHarm, DesignResult, Doubt, KeptChecks, StagedCheck, kept_in_sweeps};
 use std::collections::VecDeque;
 use std::rc::Rc;
 

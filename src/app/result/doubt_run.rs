@@ -2,8 +2,8 @@
 //!
 //! The run has lines of a trial, such as a `delay` or a further input. *Fix it* changes the reader's text, so they are in no repair.
 
-use crate::analysis::load;
-use crate::analysis::suggest::with_kept_promise;
+use crate::change::suggest::with_kept_promise;
+use crate::judge::load;
 use crate::model::program::Scenario;
 use std::rc::Rc;
 

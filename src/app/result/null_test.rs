@@ -1,7 +1,7 @@
 //! The correction for `is null` on the result of a statement, which is a list and never null.
 
-use crate::analysis::search::Doubt;
 use crate::language::outline::{Block, Outline, Words};
+use crate::search::Doubt;
 
 #[derive(Clone, Debug)]
 pub(crate) struct NullTest {

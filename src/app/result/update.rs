@@ -4,15 +4,15 @@ use super::advice::{AdviceAction, AdviceState};
 use super::changes::{ChangesState, ChangesView, DIALOG};
 use super::design::{DesignState, is_broken};
 use super::doubt_run::DoubtRun;
-use crate::analysis::edits::early_search::EarlySearch;
-use crate::analysis::search::{Doubt, DoubtKind};
-use crate::analysis::suggest::DoubtAnswers;
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::line_difference::lines_missing_in;
 use crate::app::core::session::{Session, Tab};
 use crate::app::core::values::LineMark;
 use crate::base::texts;
+use crate::change::edits::early_search::EarlySearch;
+use crate::change::suggest::DoubtAnswers;
 use crate::language::edit;
+use crate::search::{Doubt, DoubtKind};
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]

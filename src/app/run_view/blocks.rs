@@ -1,9 +1,9 @@
 //! Blocks of the timeline and lines of the event list: class and words of each event.
 
-pub use crate::analysis::describe::event_table::BlockClass;
-use crate::analysis::describe::event_table::event_row;
 use crate::app::run_view::ViewContext;
 use crate::base::sorting::SharedSort;
+pub use crate::judge::describe::event_table::BlockClass;
+use crate::judge::describe::event_table::event_row;
 
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::model::expression::ErrorClass;

@@ -1,9 +1,9 @@
 //! The player.
 
-use crate::analysis::story::Caption;
 use crate::app::core::play_head::{PlayHead, Speed};
 use crate::app::run_view::{Button, Place, ViewContext, items};
 use crate::base::texts;
+use crate::judge::story::Caption;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Controls {

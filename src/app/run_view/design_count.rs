@@ -1,6 +1,6 @@
 //! The count of crash points that hold, in words.
 
-use crate::analysis::search::DesignResult;
+use crate::search::DesignResult;
 
 use crate::base::texts::{self, Language};
 

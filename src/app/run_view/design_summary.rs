@@ -1,11 +1,11 @@
 //! A design as switches, *Fix it* and *Compare* show it: its dots, and its worst outcome in plain words.
 
 use super::design_count::{DOTS_MAX, count, with_doubts};
-use crate::analysis::edits::Offer;
-use crate::analysis::search::{CrashOutcomes, DesignResult};
-use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
+use crate::change::edits::Offer;
+use crate::judge::verdict::Verdict;
 use crate::model::program::{FindingKind, Relation};
+use crate::search::{CrashOutcomes, DesignResult};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DesignSummary {

@@ -1,11 +1,11 @@
 //! Events as lines of text.
 
-use crate::analysis::story::Caption;
 use crate::app::run_view::ViewContext;
 use crate::app::run_view::blocks::{BlockClass, event_class};
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::instant;
+use crate::judge::story::Caption;
 use std::rc::Rc;
 
 /// One event as a sentence. A click moves the play head there.

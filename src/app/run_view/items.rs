@@ -1,7 +1,7 @@
 //! Items as elements carry them: a colour, and the attribute by which pointing lights up their way.
 
-use crate::analysis::journey::ItemId;
-use crate::analysis::story::Caption;
+use crate::judge::journey::ItemId;
+use crate::judge::story::Caption;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ItemTag {

@@ -1,17 +1,17 @@
 //! The change of a design since it was opened, for the top of a comment.
 
-use crate::analysis::edits::switches::{self, Switch, SwitchKind};
-use crate::analysis::load;
-use crate::analysis::search::{CrashSweep, PointCount, StagedCheck};
-use crate::analysis::verdict::{self, Finding};
 use crate::app::core::carried::CarriedDiagram;
 use crate::app::core::design_text::with_faults_of;
 use crate::app::core::scenario::bare;
 use crate::app::core::session::Session;
 use crate::base::texts::{self, Language};
+use crate::change::edits::switches::{self, Switch, SwitchKind};
 use crate::export::share::{Answer, ChangeNote};
+use crate::judge::load;
+use crate::judge::verdict::{self, Finding};
 use crate::language::outline::{has_same_code, without_comments};
 use crate::model::program::{Promise, Scenario};
+use crate::search::{CrashSweep, PointCount, StagedCheck};
 use std::rc::Rc;
 
 /// The design as it was opened, under the faults of the open text.

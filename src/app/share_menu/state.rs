@@ -2,7 +2,6 @@
 
 use super::change::OpenedDesign;
 use super::drawings::Drawings;
-use crate::analysis::search::CheckStage;
 use crate::app::core::carried;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::session::Session;
@@ -11,6 +10,7 @@ use crate::base::texts::Language;
 use crate::export::link::SharedView;
 use crate::export::mermaid::RunDiagram;
 use crate::export::share::{Answer, AnswerTask, ChangeNote, Comment, CommentLink, Theme};
+use crate::search::CheckStage;
 use std::rc::Rc;
 
 /// A form in which the result is taken along.

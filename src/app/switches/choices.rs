@@ -1,13 +1,13 @@
 //! The outcome of each choice of a switch: the design that it gives, with one crash at each crash point.
 
-use crate::analysis::edits::switches::{self, RelayNames, Switch};
-use crate::analysis::load;
-use crate::analysis::search::{CheckStage, CrashSweep, DesignResult, KeptChecks, StagedCheck, kept_in_sweeps};
 use crate::app::core::design_text::same_design;
 use crate::app::core::scenario::{LoadedScenario, bare};
 use crate::app::core::slices::SLICE;
 use crate::base::value::Name;
+use crate::change::edits::switches::{self, RelayNames, Switch};
+use crate::judge::load;
 use crate::model::program::{Fault, FindingKind, Scenario};
+use crate::search::{CheckStage, CrashSweep, DesignResult, KeptChecks, StagedCheck, kept_in_sweeps};
 use std::rc::Rc;
 
 /// A switch as it is found in one text. That of the row may be from a text with other fault lines.

@@ -1,8 +1,8 @@
 //! The open menu: that of one box, or *Design*. Each addition, renaming and removal is one edit of the text.
 
-use crate::analysis::edits::building::{self, Additions, NameProblem, Named, Obstacle};
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::session::{NoticeKind, Overlay, Session};
+use crate::change::edits::building::{self, Additions, NameProblem, Named, Obstacle};
 use crate::model::program::Program;
 use crate::model::program::part::Part;
 

@@ -1,12 +1,12 @@
 //! The switches and numbers of a design, and their order.
 
 use super::featured::featured_key;
-use crate::analysis::bound::{self, Number, NumberKind};
-use crate::analysis::edits::building::declared_lines;
-use crate::analysis::edits::switches::{self, Switch, SwitchKind};
 use crate::app::core::design_controls::Offered;
 use crate::app::core::scenario::LoadedScenario;
 use crate::base::sorting::{Inserting, SharedSort};
+use crate::change::bound::{self, Number, NumberKind};
+use crate::change::edits::building::declared_lines;
+use crate::change::edits::switches::{self, Switch, SwitchKind};
 use crate::model::program::Program;
 use crate::model::program::part::Part;
 use std::collections::BTreeMap;

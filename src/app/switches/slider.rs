@@ -1,10 +1,10 @@
 //! The slider of a number, and the search for the values at which the design holds.
 
 use super::stops::Stops;
-use crate::analysis::bound::{self, Bound, BoundSearch, Number, Scale};
-use crate::analysis::load;
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::slices::{SLICE, Sliced};
+use crate::change::bound::{self, Bound, BoundSearch, Number, Scale};
+use crate::judge::load;
 use std::rc::Rc;
 
 /// Texts that are equal with this value differ in nothing but the number.

@@ -1,6 +1,6 @@
 //! The values at which a slider stops. They are equally far apart on the screen, so long times take less room than short ones.
 
-use crate::analysis::bound::Scale;
+use crate::change::bound::Scale;
 use std::rc::Rc;
 
 /// Length of the slider, in the unit of places.

@@ -3,11 +3,11 @@
 use super::choices::SwitchInText;
 use super::menu::{MENU, MenuMessage};
 use super::state::SwitchesState;
-use crate::analysis::edits::switches::RelayNames;
-use crate::analysis::load;
 use crate::app::core::command::Command;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::session::{NoticeKind, Session};
+use crate::change::edits::switches::RelayNames;
+use crate::judge::load;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

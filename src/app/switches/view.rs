@@ -3,14 +3,14 @@
 use super::choices::{ChoiceOutcome, Choices};
 use super::row::SwitchEntry;
 use super::state::{SwitchesState, Tray};
-use crate::analysis::edits::switches::Choice;
-use crate::analysis::edits::switches::SwitchKind;
-use crate::analysis::verdict::Verdict;
 use crate::app::core::design_controls::Offered;
 use crate::app::core::session::Session;
 use crate::app::run_view::design_summary::DesignSummary;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
+use crate::change::edits::switches::Choice;
+use crate::change::edits::switches::SwitchKind;
+use crate::judge::verdict::Verdict;
 use crate::model::program::{FindingKind, Party};
 use std::rc::Rc;
 

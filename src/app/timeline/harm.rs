@@ -1,7 +1,7 @@
 //! The amount of harm in a run. It tells whether one more fault makes a failing run worse.
 
-use crate::analysis::verdict::{self, Assessment, Finding, FindingDetails, PromiseCount};
 use crate::base::texts::Language;
+use crate::judge::verdict::{self, Assessment, Finding, FindingDetails, PromiseCount};
 use crate::model::program::{FindingKind, Program};
 
 #[derive(Clone, Debug, Default)]

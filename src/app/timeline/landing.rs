@@ -2,11 +2,11 @@
 
 use super::harm::HarmAmount;
 use super::snap_points::SnapPoint;
-use crate::analysis::verdict::{self, Verdict};
 use crate::app::core::scenario::{JudgedRun, events_max};
 use crate::app::core::session::Session;
 use crate::base::sorting::SharedSort;
 use crate::engine::simulation::{self, FaultFilter};
+use crate::judge::verdict::{self, Verdict};
 use crate::model::program::{Fault, FindingKind, Side};
 
 /// Events of all runs that are tried: about 100 ms in Wasm.

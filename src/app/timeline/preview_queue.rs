@@ -4,13 +4,13 @@
 //! common beginning of all runs once.
 
 use super::previews::{FaultPreviews, Preview};
-use crate::analysis::search::{Search, SearchAnswer, SearchQuery, TriedSet};
 use crate::app::core::scenario::{JudgedRun, LoadedScenario, events_max};
 use crate::app::core::session::MarkerId;
 use crate::app::core::slices::{SLICE, Sliced, WorkBudget, WorkMeter};
 use crate::engine::simulation::{FaultFilter, RunInProgress};
 use crate::export::columns::UndisturbedRun;
 use crate::model::program::{Fault, FaultLocation, Scenario, Side};
+use crate::search::{Search, SearchAnswer, SearchQuery, TriedSet};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 

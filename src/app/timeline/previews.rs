@@ -5,15 +5,15 @@
 
 use super::harm::HarmAmount;
 use super::snap_points::{self, SnapPoint};
-use crate::analysis::excerpt::Excerpt;
-use crate::analysis::verdict::Finding;
-use crate::analysis::verdict::Verdict;
 use crate::app::core::lanes;
 use crate::app::core::scenario::{JudgedRun, LoadedScenario, events_max};
 use crate::app::core::session::MarkerId;
 use crate::base::sorting::Inserting;
 use crate::engine::simulation::FaultFilter;
 use crate::engine::simulation::trace::InstanceId;
+use crate::judge::excerpt::Excerpt;
+use crate::judge::verdict::Finding;
+use crate::judge::verdict::Verdict;
 use crate::language::edit;
 use crate::model::program::{Fault, FaultLine};
 use std::collections::BTreeMap;

@@ -2,12 +2,12 @@
 //!
 //! A moving fault changes everything to its right, also the columns under the pointer; the run without it does not change.
 
-use crate::analysis::excerpt::step_of;
 use crate::base::fact::EventId;
 use crate::base::sorting::{Inserting, SharedSort};
 use crate::engine::simulation::trace::{CrashPoint, EventKind};
 use crate::engine::simulation::{FaultFilter, InjectionSite, Trace};
 use crate::export::columns::{HalfColumns, TimelineColumns};
+use crate::judge::excerpt::step_of;
 use crate::model::program::{Fault, FaultKind, FaultLocation, InstanceId, Point, Program, Side, StepId};
 use std::collections::BTreeSet;
 

@@ -5,12 +5,12 @@ use super::preview_queue::{PreviewQueue, compute};
 use super::previews::{FaultPreviews, PreviewStrip};
 use super::snap_points::{self, SnapPoint};
 use super::step_move::KeyedStep;
-use crate::analysis::excerpt::Excerpt;
 use crate::app::core::kept::DocumentId;
 use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::core::session::{MarkerId, Session};
 use crate::app::core::slices::SLICE;
 use crate::engine::simulation::FaultFilter;
+use crate::judge::excerpt::Excerpt;
 use crate::model::program::InstanceId;
 use std::rc::Rc;
 

@@ -1,11 +1,11 @@
 //! Moves a step within its block, by a drag or by keys. Each move is one edit of the text.
 
-use crate::analysis::edits::moves::{Direction, MovedText, move_step};
-use crate::analysis::load;
 use crate::app::core::command::Command;
 use crate::app::core::play_head::{PlayHead, step_line};
 use crate::app::core::session::{NoticeKind, Session};
 use crate::base::texts;
+use crate::change::edits::moves::{Direction, MovedText, move_step};
+use crate::judge::load;
 use std::rc::Rc;
 
 /// Statements that one drag passes at most.

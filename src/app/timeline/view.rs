@@ -1,8 +1,6 @@
 //! The timeline as shown: columns, lanes, markers, play head.
 
 use super::state::TimelineState;
-use crate::analysis::journey::{ItemId, Journeys};
-use crate::analysis::story::Breach;
 use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::scenario::JudgedRun;
@@ -11,6 +9,8 @@ use crate::app::run_view::blocks::StepKinds;
 use crate::base::fact::EventId;
 use crate::base::texts::{self, rough_duration};
 use crate::export::columns::TimelineColumn;
+use crate::judge::journey::{ItemId, Journeys};
+use crate::judge::story::Breach;
 use crate::model::program::{FaultKind, Party};
 use std::mem::discriminant;
 use std::ops::Deref;
@@ -348,7 +348,7 @@ fn title(context: &TimelineContext<'_>, name: &str, lane: LaneOwner) -> String {
             let broker = queue.and_then(|queue| context.program.brokers.get(usize::from(queue.broker)));
             texts::lane_queue(
                 language,
-                &broker.map_or_else(String::new, crate::analysis::describe::broker_label),
+                &broker.map_or_else(String::new, crate::judge::describe::broker_label),
                 &name,
             )
         }

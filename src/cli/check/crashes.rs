@@ -1,14 +1,14 @@
 //! Tries a crash at each crash point of a scenario, and groups the findings by the step after which they appear.
 
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, ShortSweep};
-use crate::analysis::verdict::{self, Finding, Verdict};
 use crate::base::value::Name;
 use crate::cli::crash_points::{SharedSweep, TriedPoint, why_unknown, with_crash};
 use crate::cli::faults;
 use crate::cli::workers::Workers;
 use crate::engine::simulation::trace::CrashPoint;
 use crate::engine::simulation::{Trace, run};
+use crate::judge::verdict::{self, Finding, Verdict};
 use crate::model::program::{FindingKind, Point, Scenario, Side};
+use crate::search::{CheckLimits, CheckOptions, DesignCheck, ShortSweep};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

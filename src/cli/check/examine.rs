@@ -5,15 +5,6 @@
 use super::crashes::{BrokenPromiseKind, Crashes, FindingGroup, unexpected};
 use super::documents::{CheckedDocument, LineRemark};
 use super::problem::{CheckProblem, ExaminedScenario, ProblemKind};
-use crate::analysis::describe;
-use crate::analysis::load::{self, TextError};
-use crate::analysis::search::deciding_defaults::DecidingDefaults;
-use crate::analysis::search::{
-    Assumption, DesignResult, Doubt, ShortSweep, database_assumptions, events_with_fault, is_slow_to_sweep,
-    kept_in_sweeps, misleading_spellings,
-};
-use crate::analysis::verdict::{self, Assessment, Finding, Note, Verdict};
-use crate::analysis::why::{Explainer, Explanation};
 use crate::base::limits::{CHECK_EVENTS, CHECK_WORK, QUICK_CHECK_WORK};
 use crate::base::texts::{self, Language};
 use crate::base::value::Millis;
@@ -25,9 +16,18 @@ use crate::cli::terminal::{output_has_colours, print_note};
 use crate::cli::workers::Workers;
 use crate::engine::simulation::{Trace, run};
 use crate::export::json::AssumedSettingReport;
+use crate::judge::describe;
+use crate::judge::load::{self, TextError};
+use crate::judge::verdict::{self, Assessment, Finding, Note, Verdict};
+use crate::judge::why::{Explainer, Explanation};
 use crate::language::outline::Outline;
 use crate::model::draft::Draft;
 use crate::model::program::{Fault, Point, Scenario, Side, settings};
+use crate::search::deciding_defaults::DecidingDefaults;
+use crate::search::{
+    Assumption, DesignResult, Doubt, ShortSweep, database_assumptions, events_with_fault, is_slow_to_sweep,
+    kept_in_sweeps, misleading_spellings,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

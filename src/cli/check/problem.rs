@@ -2,10 +2,10 @@
 
 use super::documents::{LineRemark, SourceFile};
 use super::identity::DiagramIdentity;
-use crate::analysis::verdict::Verdict;
 use crate::base::texts::Language;
 use crate::cli::doubts::DoubtReport;
 use crate::export::json::AssumedSettingReport;
+use crate::judge::verdict::Verdict;
 use crate::model::draft::Draft;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,7 +4,7 @@ use super::findings::{CheckFinding, findings};
 use super::identity::hash;
 use super::problem::{CheckProblem, ExaminedScenario, ProblemKind};
 use super::report::{drafts, level, problems};
-use crate::analysis::verdict::Verdict;
+use crate::judge::verdict::Verdict;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

@@ -2,13 +2,14 @@
 //!
 //! It is read by its name and compared by its content. So it does not matter how an editor saves, or on which file system.
 
-use crate::analysis::{lessons, load};
 use crate::cli::CliError;
 use crate::cli::encoding::decode;
 use crate::cli::source::{STANDARD_INPUT, errors_of, name_of, read_bytes, scenarios_of_file, too_long};
 use crate::cli::terminal::{print_error, print_note, print_warning};
 use crate::import::{self, ImportSource};
+use crate::judge::load;
 use crate::language::input::{self, ScenarioPart, TextKind};
+use crate::lessons;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

@@ -2,7 +2,6 @@
 //!
 //! A link is read and written anew: it may have been damaged by a mail program.
 
-use crate::analysis::lessons::{self, Lesson, LessonError};
 use crate::base::texts::{self, Language};
 use crate::catalog::scenarios;
 use crate::cli::CliError;
@@ -11,6 +10,7 @@ use crate::cli::terminal::print_note;
 use crate::export::link::learning::{self, LearningLink, LessonLink, LessonSource};
 use crate::export::link::{self, Link, LinkError, page_address};
 use crate::language;
+use crate::lessons::{self, Lesson, LessonError};
 use std::path::Path;
 
 pub fn of(source: &ScenarioSource) -> Result<String, CliError> {

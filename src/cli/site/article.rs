@@ -210,7 +210,7 @@ impl<'a> Article<'a> {
             html += &format!("<p>{}</p>\n", escaped(&text));
         }
         let answer = &self.preset.answer;
-        for remark in crate::analysis::describe::product_remarks(&answer.scenario, answer.trace.ended_at, language) {
+        for remark in crate::judge::describe::product_remarks(&answer.scenario, answer.trace.ended_at, language) {
             html += &format!("<p>{}</p>\n", escaped(&remark.replace('`', "")));
         }
         for report in &self.preset.answer.scenario.reports {

@@ -1,12 +1,12 @@
 //! The table of crash points with the result of a crash at each.
 
 use super::answers::PresetAnswer;
-use crate::analysis::describe;
-use crate::analysis::search::SweptPoint;
-use crate::analysis::verdict::{self, Verdict};
 use crate::base::texts::{self, Language};
 use crate::export::share::xml::escaped;
+use crate::judge::describe;
+use crate::judge::verdict::{self, Verdict};
 use crate::model::program::{Point, Program};
+use crate::search::SweptPoint;
 
 /// A table with more crash points has one row for neighbours with the same result.
 const ROWS_MAX: usize = 24;

@@ -3,7 +3,6 @@
 use super::SiteFile;
 use super::document::{PlainPage, root};
 use super::index::item;
-use crate::analysis::lessons::{self, Lesson, Step, Task, Wording};
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::EVENTS_MAX;
 use crate::export::link::learning::{LessonLink, LessonSource};
@@ -11,6 +10,7 @@ use crate::export::link::page_address;
 use crate::export::share::xml::escaped;
 use crate::export::share::{Answer, Theme, picture};
 use crate::language::parse;
+use crate::lessons::{self, Lesson, Step, Task, Wording};
 
 const THEMES: [(Theme, &str); 2] = [(Theme::Light, ".svg"), (Theme::Dark, "-dark.svg")];
 

@@ -5,9 +5,9 @@
 //! ```
 
 use super::strip::{legend, mark};
-use crate::analysis::verdict::Verdict;
 use crate::cli::terminal::{STRONG, painted};
 use crate::engine::simulation::trace::CrashPoint;
+use crate::judge::verdict::Verdict;
 use crate::model::program::{Program, Service, Side};
 use std::collections::BTreeMap;
 use std::io::{self, Write};

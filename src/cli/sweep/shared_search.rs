@@ -1,13 +1,13 @@
 //! Tries faults of several kinds on all threads: each single one, or combinations until one breaks a promise.
 
-use crate::analysis::search::{FaultKinds, Search, SearchAnswer, SearchQuery, TriedSet};
-use crate::analysis::verdict::Verdict;
 use crate::base::texts::Language;
 use crate::cli::faults;
 use crate::cli::workers::{Part, SLICE, Workers, spans, spans_of_sweep};
 use crate::engine::simulation::trace::CrashPoint;
 use crate::export::json::{SearchReport, SweepReport};
+use crate::judge::verdict::Verdict;
 use crate::model::program::Scenario;
+use crate::search::{FaultKinds, Search, SearchAnswer, SearchQuery, TriedSet};
 use indicatif::HumanCount;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -6,9 +6,9 @@
 //!   ✓───────✓───────────────✓────────✗────────────────✓
 //! ```
 
-use crate::analysis::verdict::Verdict;
 use crate::cli::terminal::{STRONG, painted, style_of};
 use crate::engine::simulation::trace::CrashPoint;
+use crate::judge::verdict::Verdict;
 use crate::model::program::{Point, ProcessName, Side};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};

@@ -1,10 +1,10 @@
 //! Places the events of a run on the columns of the undisturbed run, and the rest behind them.
 
 use super::{BREAK_MIN, COLUMNS_MAX, TimelineColumn, TimelineColumns, UndisturbedRun, has_column};
-use crate::analysis::excerpt::{Excerpt, ItemRun, common_start};
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::{Event, EventKind};
+use crate::judge::excerpt::{Excerpt, ItemRun, common_start};
 use std::mem::discriminant;
 
 /// The columns of a longer undisturbed run do not stay: there would be no room for others.

@@ -1,9 +1,9 @@
 //! The run without faults, whose columns stay where they are.
 
 use super::TimelineColumns;
-use crate::analysis::excerpt::{Excerpt, ItemRun};
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::Event;
+use crate::judge::excerpt::{Excerpt, ItemRun};
 
 /// The run without faults.
 #[derive(Debug, Default)]

@@ -4,10 +4,11 @@ mod focus;
 mod shortening;
 
 use super::{DiagramWriter, participant_id};
-use crate::analysis::{describe, verdict};
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::engine::simulation::{EVENTS_MAX, Trace, run as simulate};
+use crate::judge::describe;
+use crate::judge::verdict;
 use crate::model::program::{Destination, Fault, Party, Program, Request, Scenario};
 use crate::model::sql::Statement;
 use focus::RunFocus;

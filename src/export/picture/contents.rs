@@ -2,8 +2,6 @@
 
 use super::PicturedRun;
 use super::scene::{Contents, Line, Look, Now, Remark};
-use crate::analysis::journey::{Entry, HopKind};
-use crate::analysis::story::BreachKind;
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, rough_duration};
@@ -12,6 +10,8 @@ use crate::engine::broker::{InFlight, Message};
 use crate::engine::simulation::Lineage;
 use crate::engine::simulation::trace::EventKind;
 use crate::export::queue_state::{MessagePlace, PlacedMessage, QueuePlace, is_abandoned, placed_messages};
+use crate::judge::journey::{Entry, HopKind};
+use crate::judge::story::BreachKind;
 use crate::model::program::{Relation, Request};
 
 /// Lines of one relation that a scene keeps: a screen reader gets more than the picture has room for.

@@ -3,12 +3,12 @@
 use super::PicturedRun;
 use super::wires::WireTarget;
 use super::wiring::Wiring;
-use crate::analysis::journey::{Hop, HopKind, ItemId};
-use crate::analysis::story::{Breach, BreachKind};
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::Inserting;
 use crate::base::texts;
 use crate::engine::simulation::trace::EventKind;
+use crate::judge::journey::{Hop, HopKind, ItemId};
+use crate::judge::story::{Breach, BreachKind};
 use crate::model::program::Relation;
 use std::collections::BTreeSet;
 
@@ -170,10 +170,10 @@ fn sources(wiring: &Wiring, service: u16) -> impl Iterator<Item = WireTarget> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::journey::Journeys;
-    use crate::analysis::verdict::assess;
     use crate::base::texts::Language;
     use crate::engine::simulation::run;
+    use crate::judge::journey::Journeys;
+    use crate::judge::verdict::assess;
 
     const SAGA: &str = include_str!("../../../tests/fixtures/size/saga.crash");
 

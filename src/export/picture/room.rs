@@ -7,10 +7,10 @@ mod services;
 mod widths;
 
 use super::{PicturedRun, Wiring};
-use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
 use crate::catalog::scenarios;
 use crate::export::text_width::bold;
+use crate::judge::journey::ItemId;
 use crate::model::program::{Party, Relation};
 use std::collections::BTreeMap;
 

@@ -4,12 +4,12 @@ use super::missed::missed_wires;
 use super::wires::{WireTarget, targets};
 use super::wiring::Node;
 use super::{Moment, PicturedRun, Wiring};
-use crate::analysis::journey::{HopKind, ItemId};
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::trace::{Event, EventKind};
 use crate::engine::simulation::{Pass, World};
+use crate::judge::journey::{HopKind, ItemId};
 use crate::model::program::{InstanceId, Party, Relation, Request};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,13 +3,13 @@
 use super::PicturedRun;
 use super::scene::{InstanceState, Line, Look, Now, Remark, is_on_message_after};
 use super::wiring::{INSTANCES_MAX, Node};
-use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::base::value::Value;
 use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::{Event, EventKind};
+use crate::judge::journey::ItemId;
 use crate::model::program::{InstanceId, Request};
 
 /// Events before the play head that are searched for a crash or the end of a lease.

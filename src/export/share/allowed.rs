@@ -2,10 +2,10 @@
 
 use super::answer::check;
 use super::{Answer, ChangeNote};
-use crate::analysis::search::DesignCheck;
-use crate::analysis::verdict::{self, Finding};
 use crate::base::texts::{self, Language};
+use crate::judge::verdict::{self, Finding};
 use crate::model::program::{EffectCount, FindingKind, Promise, PromiseKind, Scenario};
+use crate::search::DesignCheck;
 use std::rc::Rc;
 
 /// Promises that get a sweep. The lines of the run still name the others.

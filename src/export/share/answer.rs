@@ -1,18 +1,18 @@
 //! The run to show, its verdict, and the result of a crash at each crash point.
 
-use crate::analysis::describe;
-use crate::analysis::load;
-use crate::analysis::search::{CheckLimits, CheckOptions, CrashSweep, DesignCheck, Doubt, kept_in_sweeps};
-use crate::analysis::story::Decisive;
-use crate::analysis::verdict::{self, Assessment, Finding, Verdict};
-use crate::analysis::why;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::{Trace, run};
 use crate::export::title::{self, Title};
+use crate::judge::describe;
+use crate::judge::load;
+use crate::judge::story::Decisive;
+use crate::judge::verdict::{self, Assessment, Finding, Verdict};
+use crate::judge::why;
 use crate::language::edit;
 use crate::model::draft::Draft;
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
+use crate::search::{CheckLimits, CheckOptions, CrashSweep, DesignCheck, Doubt, kept_in_sweeps};
 use std::rc::Rc;
 
 /// Work of all crashes, in the units of [`CrashSweep::advance`]: some seconds.

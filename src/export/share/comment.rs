@@ -3,9 +3,9 @@
 
 use super::markdown::{code, escaped, fenced};
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
-use crate::analysis::describe;
 use crate::base::texts::{self, Language};
 use crate::export::mermaid::RunDiagram;
+use crate::judge::describe;
 
 /// The way to open the run from a comment.
 #[derive(Clone, Debug, PartialEq, Eq)]

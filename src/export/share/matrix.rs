@@ -2,10 +2,10 @@
 
 use super::icons;
 use super::picture::{Drawing, HEIGHT, Theme, WIDTH};
-use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
 use crate::export::picture::Frame;
 use crate::export::svg::{Anchor, Font};
+use crate::judge::verdict::Verdict;
 
 const MARGIN: i32 = 48;
 const TITLES: i32 = 300;

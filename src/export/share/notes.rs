@@ -1,10 +1,10 @@
 //! Notes of a comment on the design behind its run: its assumptions, and changes that were made or can be made.
 
 use super::markdown::{escaped, fenced};
-use crate::analysis::edits::{DiffLine, LineChange, Offer, difference};
-use crate::analysis::search::PointCount;
 use crate::base::texts::{self, Language};
 use crate::base::xml;
+use crate::change::edits::{DiffLine, LineChange, Offer, difference};
+use crate::search::PointCount;
 
 /// Lines of a difference in a comment. The link has the whole text.
 const LINES_MAX: usize = 400;

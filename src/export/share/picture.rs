@@ -6,15 +6,15 @@ mod drawing;
 mod theme;
 
 use super::{Answer, icons};
-use crate::analysis::excerpt::{Excerpt, ItemRun};
-use crate::analysis::journey::Journeys;
-use crate::analysis::story::{self, Decisive, Story};
-use crate::analysis::verdict::{Assessment, Note, Verdict};
-use crate::analysis::why::{Explainer, Explanation};
 use crate::base::texts::Language;
 use crate::export::picture::Frame;
 use crate::export::picture::{self, Layout, Moment, PicturedRun, Room, Scene};
 use crate::export::svg::{Anchor, Font};
+use crate::judge::excerpt::{Excerpt, ItemRun};
+use crate::judge::journey::Journeys;
+use crate::judge::story::{self, Decisive, Story};
+use crate::judge::verdict::{Assessment, Note, Verdict};
+use crate::judge::why::{Explainer, Explanation};
 pub use drawing::{Drawing, HEIGHT, WIDTH};
 pub use theme::Theme;
 

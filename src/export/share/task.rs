@@ -4,12 +4,12 @@
 use super::allowed::AllowedSearch;
 use super::answer::whole_check;
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
-use crate::analysis::edits::{Offer, OfferKind, OfferSearch};
-use crate::analysis::search::{CheckStage, DesignCheck, DesignResult, KeptChecks, StagedCheck};
 use crate::base::texts::Language;
 use crate::catalog::scenarios::{self, Preset};
+use crate::change::edits::{Offer, OfferKind, OfferSearch};
 use crate::language::parse_if_valid;
 use crate::model::program::Scenario;
+use crate::search::{CheckStage, DesignCheck, DesignResult, KeptChecks, StagedCheck};
 use std::rc::Rc;
 
 pub struct AnswerTask {

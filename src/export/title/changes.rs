@@ -2,11 +2,11 @@
 
 use super::queues::changed_queues;
 use super::renaming::renamed_service;
-use crate::analysis::bound::{self, Number, NumberKind};
-use crate::analysis::edits::switches::{self, Setting, SwitchKind};
-use crate::analysis::edits::{DiffLine, LineChange, difference};
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
+use crate::change::bound::{self, Number, NumberKind};
+use crate::change::edits::switches::{self, Setting, SwitchKind};
+use crate::change::edits::{DiffLine, LineChange, difference};
 use crate::language::outline::{Block, Outline};
 use crate::model::program::Scenario;
 

@@ -1,12 +1,12 @@
 //! Tries the other answers of each question, and chooses the questions that are worth asking.
 
 use super::{OpenQuestion, Reading};
-use crate::analysis::verdict::Verdict;
 use crate::base::sorting::SharedSort;
 use crate::import::outcome::{EVENTS_OF_ANSWERS_MAX, outcome_within};
 use crate::import::outline::{Act, PassStart};
 use crate::import::questions::QUESTIONS_MAX;
 use crate::import::{AnswerKind, ImportOutcome, ImportQuestion, QuestionId, QuestionKind};
+use crate::judge::verdict::Verdict;
 use crate::model::draft::Unmodelled;
 
 impl Reading {

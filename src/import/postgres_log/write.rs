@@ -3,8 +3,8 @@
 use super::logged::{LoggedProgram, LoggedStatement, service_name};
 use super::relay::LoggedRelay;
 use super::tables;
-use crate::analysis::suggest::suggestions;
 use crate::base::limits;
+use crate::change::suggest::suggestions;
 use crate::engine::simulation::run;
 use crate::engine::simulation::trace::{Ended, EventKind, StepOutcome};
 use crate::import::AnswerKind;

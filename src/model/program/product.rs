@@ -30,7 +30,7 @@
 //! 2. A new field of that file is read in `src/model/program/product`.
 //! 3. Add its name to `src/language/grammar.md` (PRODUCT) and to `docs/brokers.md`, and its word for a lease to each `bound.ftl`.
 //! 4. Remove its advice from `src/language/diagnostics/other_brokers.rs`, and its words from `src/language/editor/fixes/unsupported.txt`.
-//! 5. Where its client libraries differ, add a row to `src/analysis/search/design_check/client_rules.rs`.
+//! 5. Where its client libraries differ, add a row to `src/search/design_check/client_rules.rs`.
 
 mod clause;
 #[cfg(test)]

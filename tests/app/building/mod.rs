@@ -11,12 +11,12 @@ mod renamings;
 pub mod repairs;
 
 use super::*;
-use crashpoint::analysis::verdict::judge;
 use crashpoint::app::picker::patterns::PATTERNS;
 use crashpoint::app::saved::SavedMessage;
 use crashpoint::app::switches::view::{AdditionView, MenuView};
 use crashpoint::app::switches::{MenuMessage, SwitchesMessage};
 use crashpoint::engine::simulation::{EVENTS_MAX, end_of, run};
+use crashpoint::judge::verdict::judge;
 use crashpoint::language::parse;
 use std::rc::Rc;
 

@@ -4,9 +4,9 @@ use super::*;
 use crate::cards::{assert_no_flaws, is_whole_on_laptop};
 use crate::random::Random;
 use crate::random_user::setting;
-use crashpoint::analysis::edits::OfferKind;
 use crashpoint::app::result::{AdviceAction, ChangeView, ResultMessage};
 use crashpoint::app::run_view::design_summary::OutcomeTone;
+use crashpoint::change::edits::OfferKind;
 
 const ADDITIONS_MAX: u64 = 8;
 const OFFERS_FOR_EACH_ADDITION: usize = 2;

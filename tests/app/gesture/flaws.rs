@@ -2,13 +2,13 @@
 
 use super::visit::{LAPTOP, Screen, Visit};
 use crate::layout::has_class;
-use crashpoint::analysis::journey::{Entry, ItemId};
-use crashpoint::analysis::verdict::PromiseCount;
 use crashpoint::app::picture::fit;
 use crashpoint::app::timeline::layout::{Dot, HANDLE, LaneRow, Shape, Sight};
 use crashpoint::app::timeline::view::{Lane, LaneKind};
 use crashpoint::base::fact::Change;
 use crashpoint::export::picture::{Moment, Palette, svg};
+use crashpoint::judge::journey::{Entry, ItemId};
+use crashpoint::judge::verdict::PromiseCount;
 use crashpoint::model::program::{FindingKind, Relation, Side};
 
 /// Distance of a dot from the edge of its step at most.

@@ -2,9 +2,9 @@
 
 use super::finished::{BUDGET, Finished, faults, run_under, scenario};
 use crate::support::sweep;
-use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::FaultFilter;
+use crashpoint::judge::verdict;
 use crashpoint::language;
 use crashpoint::model::program::{Fault, FindingKind, Point};
 

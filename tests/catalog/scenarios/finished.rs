@@ -1,10 +1,10 @@
 //! A preset run to its end, and what is there then in words short enough for a table.
 
-use crashpoint::analysis::verdict::{self, Finding};
 use crashpoint::base::value::{Row, Value};
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::broker::Queue;
 use crashpoint::engine::simulation::{self, Trace};
+use crashpoint::judge::verdict::{self, Finding};
 use crashpoint::language;
 use crashpoint::model::program::{Fault, FindingKind, Relation, Scenario};
 

@@ -2,9 +2,9 @@
 
 use crate::support::sweep;
 use crate::support::{kinds, traced};
-use crashpoint::analysis::verdict;
 use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
 use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, Trace, run};
+use crashpoint::judge::verdict;
 use crashpoint::language;
 
 /// Outcomes of a step's visits in canonical form: `confirm.1 Refused: unroutable`.

@@ -2,15 +2,17 @@
 
 use crate::support::whole_sweep;
 use crate::support::{self, kinds, read};
-use crashpoint::analysis::journey::Journeys;
-use crashpoint::analysis::story::Story;
-use crashpoint::analysis::why::Explainer;
-use crashpoint::analysis::{bound, edits, verdict};
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
+use crashpoint::change::bound;
+use crashpoint::change::edits;
 use crashpoint::engine::simulation::{
     EVENTS_MAX, ExplorationControl, ExplorationPlan, Explorer, FaultFilter, Trace, World,
 };
+use crashpoint::judge::journey::Journeys;
+use crashpoint::judge::story::Story;
+use crashpoint::judge::verdict;
+use crashpoint::judge::why::Explainer;
 use crashpoint::language::{self, Class, completions};
 use crashpoint::model::program::{Relation, Scenario};
 use std::collections::BTreeSet;
@@ -152,7 +154,7 @@ fn explored(scenario: &Scenario, faults: usize, orders: bool, shortcuts: bool) -
         faults,
         standing: Vec::new(),
         events_max: 2_000,
-        compared: crashpoint::analysis::search::compared(scenario),
+        compared: crashpoint::search::compared(scenario),
         orders,
         reduce: shortcuts,
         recognise: shortcuts,

@@ -4,9 +4,9 @@ use super::queues::{count, fixture, why};
 use crate::support::sweep;
 use crate::support::whole_sweep;
 use crate::support::{kinds, read, run_text};
-use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, run};
+use crashpoint::judge::verdict;
 use crashpoint::model::program::{Fault, FaultKind};
 use std::rc::Rc;
 

@@ -121,8 +121,8 @@ fn a_stated_prefetch_must_have_room_for_all_handlers() {
 
 #[test]
 fn events_name_their_handler() {
-    use crashpoint::analysis::describe;
     use crashpoint::base::texts::Language;
+    use crashpoint::judge::describe;
     let said = |id: &str| {
         let trace = crate::support::run_text(crashpoint::catalog::scenarios::find(id).expect("a preset").text);
         let sentence = |event| describe::event_in(&trace, event, &[], Language::En);

@@ -2,12 +2,12 @@
 
 use crate::support::whole_sweep;
 use crate::support::{self, kinds, read, run_text, traced};
-use crashpoint::analysis::verdict;
-use crashpoint::analysis::why::Explainer;
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::EVENTS_MAX;
 use crashpoint::engine::simulation::trace::EventKind;
+use crashpoint::judge::verdict;
+use crashpoint::judge::why::Explainer;
 use std::rc::Rc;
 
 const HEALTHY: [&str; 0] = [];
@@ -310,7 +310,7 @@ fn a_setting_for_offsets_needs_partitions() {
 #[test]
 fn the_note_offers_no_words_that_mean_something_else() {
     let note = |name: &str| {
-        let notes = crashpoint::analysis::describe::assumed_settings(&read(&fixture(name)), 1_000, Language::En);
+        let notes = crashpoint::judge::describe::assumed_settings(&read(&fixture(name)), 1_000, Language::En);
         notes[0].1.clone()
     };
     let (commits, starts) = (note("kafka-auto-commit"), note("kafka-new-group"));
@@ -329,7 +329,7 @@ fn the_note_offers_no_words_that_mean_something_else() {
 fn the_note_on_prefetch_points_to_batch() {
     let scenario = read("scenario s\nbroker b like kafka\n  queue q\nservice S\n  receive q prefetch 500 as m ack m\n");
     for language in [Language::En, Language::De] {
-        let note = crashpoint::analysis::describe::note(&scenario.notes[0], language);
+        let note = crashpoint::judge::describe::note(&scenario.notes[0], language);
         assert!(note.contains("`batch`"), "{note}");
     }
 }

@@ -1,8 +1,8 @@
 //! Words that a product lacks and values beyond its limits: the text runs, gets a note, and is not healthy by their help.
 
 use crate::support::{kinds, read, run_text};
-use crashpoint::analysis::describe;
 use crashpoint::base::texts::Language;
+use crashpoint::judge::describe;
 
 fn notes(text: &str) -> Vec<String> {
     let notes = read(text).notes.into_iter();

@@ -141,9 +141,8 @@ promise one b.q for each d.outbox matching effect.id = cause.id
 ";
     assert!(why(text).contains("nothing sent entry 2 of 3 again"), "{}", why(text));
     let trace = run_text(text);
-    let told = |event| {
-        crashpoint::analysis::describe::event(event, &trace.program, &[], crashpoint::base::texts::Language::En)
-    };
+    let told =
+        |event| crashpoint::judge::describe::event(event, &trace.program, &[], crashpoint::base::texts::Language::En);
     assert!(
         trace
             .events

@@ -2,9 +2,9 @@
 
 use crate::support::sweep;
 use crate::support::{kinds, traced};
-use crashpoint::analysis::verdict;
 use crashpoint::engine::simulation::trace::EventKind;
 use crashpoint::engine::simulation::{EVENTS_MAX, FaultFilter, Trace};
+use crashpoint::judge::verdict;
 use crashpoint::language;
 
 /// Start of each generation and its number of members.

@@ -3,9 +3,9 @@
 //! The same small scenarios run with every product, and the tests compare traces, never the product files themselves.
 
 use crate::support::{read, run_text};
-use crashpoint::analysis::describe;
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::Trace;
+use crashpoint::judge::describe;
 use crashpoint::language::{self, edit};
 use crashpoint::model::program::Relation;
 use crashpoint::model::program::product::{self, Clause};

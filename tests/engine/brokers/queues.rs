@@ -1,10 +1,11 @@
 //! Full queues, delivery limits, broker transactions, locks and receipt handles, as the products have them.
 
 use crate::support::{kinds, read, run_text, traced};
-use crashpoint::analysis::why::Explainer;
-use crashpoint::analysis::{describe, verdict};
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::Trace;
+use crashpoint::judge::describe;
+use crashpoint::judge::verdict;
+use crashpoint::judge::why::Explainer;
 use crashpoint::model::program::Relation;
 
 pub(super) fn fixture(name: &str) -> String {

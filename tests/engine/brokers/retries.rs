@@ -1,8 +1,8 @@
 //! A client that repeats an acknowledgement, and the notes on clients that repeat nothing.
 
 use crate::support::{kinds, read, run_text};
-use crashpoint::analysis::describe;
 use crashpoint::base::texts::Language;
+use crashpoint::judge::describe;
 
 const HEALTHY: [&str; 0] = [];
 const KAFKA: &str = include_str!("../../fixtures/brokers/kafka-lost-commit.crash");

@@ -1,8 +1,8 @@
 //! The borders of product rules: a fixture that shows a rule, changed so that the rule applies in another way, or not at all.
 
 use crate::support::{kinds, read, run_text};
-use crashpoint::analysis::describe;
 use crashpoint::base::texts::Language;
+use crashpoint::judge::describe;
 
 fn fixture(name: &str) -> String {
     let path = format!("{}/tests/fixtures/brokers/{name}.crash", crate::ROOT);

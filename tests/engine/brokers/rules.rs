@@ -5,8 +5,8 @@
 
 use crate::support;
 use crate::support::{read, run_text};
-use crashpoint::analysis::verdict;
 use crashpoint::engine::simulation::{EVENTS_MAX, Trace, run};
+use crashpoint::judge::verdict;
 use crashpoint::model::program::{Fault, FaultTime, Point, Side, StepName, StepVisits};
 
 fn kinds(text: &str) -> Vec<&'static str> {

@@ -1,8 +1,8 @@
 //! Product files are complete: each word of the language is supported or refused, and each rule has a scenario that shows it.
 
 use crate::support::{faults, read, run_text};
-use crashpoint::analysis::verdict;
 use crashpoint::base::texts::Language;
+use crashpoint::judge::verdict;
 use crashpoint::language::{GRAMMAR, edit};
 use crashpoint::model::program::product::{self, Clause, Product};
 

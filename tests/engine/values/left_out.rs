@@ -2,8 +2,8 @@
 
 use super::{example, verdict};
 use crate::texts::{command, swept};
-use crashpoint::analysis::describe::product_remarks;
 use crashpoint::base::texts::Language;
+use crashpoint::judge::describe::product_remarks;
 use crashpoint::language::parse;
 
 const DUMP: &str = include_str!("../../fixtures/values/pg-dump-18.sql");

@@ -2,8 +2,8 @@
 
 use super::{example, verdict};
 use crate::texts::{command, replaced};
-use crashpoint::analysis::describe::product_remarks;
 use crashpoint::base::texts::Language;
+use crashpoint::judge::describe::product_remarks;
 use crashpoint::language::parse;
 
 const DOWN: &str = "drop table if exists payments;";

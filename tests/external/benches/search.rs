@@ -7,13 +7,14 @@ mod model;
 #[path = "../oracle/scenario.rs"]
 mod scenario;
 
-use crashpoint::analysis::{search, verdict};
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{
     ExplorationControl, ExplorationPlan, ExploredSet, Explorer, FaultFilter, World, end_of,
 };
+use crashpoint::judge::verdict;
 use crashpoint::language;
 use crashpoint::model::program::{Fault, Scenario};
+use crashpoint::search;
 use std::time::{Duration, Instant};
 
 /// Bound on the events of a run, so that endless scenarios do not dominate the result.

@@ -6,11 +6,11 @@
 use crate::page::{Page, SETTLED, with_page};
 use crate::sample;
 use crate::selectors::SCENARIO;
-use crashpoint::analysis::journey::{Entry, Journeys};
-use crashpoint::analysis::story::Decisive;
-use crashpoint::analysis::verdict::assess;
 use crashpoint::catalog::scenarios::Preset;
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
+use crashpoint::judge::journey::{Entry, Journeys};
+use crashpoint::judge::story::Decisive;
+use crashpoint::judge::verdict::assess;
 use crashpoint::model::program::{Fault, Relation};
 use serde_json::{Value, json};
 

@@ -91,13 +91,13 @@ fn the_search_for_more_faults_begins_with_its_answer() {
 
 #[test]
 fn each_bet_has_its_question_and_answers_in_sight_on_a_phone() {
-    use crashpoint::analysis::lessons::Task;
     use crashpoint::export::link::learning::{LessonLink, LessonSource};
+    use crashpoint::lessons::Task;
     with_page(async |page| {
         page.resize(390, 664).await;
         page.language("de-DE").await;
         page.open("").await;
-        for lesson in crashpoint::analysis::lessons::all() {
+        for lesson in crashpoint::lessons::all() {
             for step in lesson.steps.iter().filter(|step| matches!(step.task, Task::Bet(_))) {
                 let mut link = LessonLink::start(LessonSource::BuiltIn(lesson.id.clone()));
                 link.step = Some(step.id.clone());

@@ -3,9 +3,9 @@
 use crate::accessibility::axe_violations;
 use crate::gestures::Pointer;
 use crate::page::{Page, with_page};
-use crashpoint::analysis::edits::switches::switches;
-use crashpoint::analysis::lessons::{self, Attempt, Step, Target, Task};
+use crashpoint::change::edits::switches::switches;
 use crashpoint::language;
+use crashpoint::lessons::{self, Attempt, Step, Target, Task};
 use serde_json::json;
 
 const STEP: &str = "document.querySelector('.lesson')?.dataset.step";

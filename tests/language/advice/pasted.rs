@@ -127,7 +127,7 @@ fn a_run_without_until_outlasts_its_slowest_timer() {
         );
         let scenario = support::read(&text);
         assert_eq!(scenario.program.until, Some(minutes * 60_000), "{timer}");
-        let remarks = crashpoint::analysis::describe::product_remarks(&scenario, 0, Language::En);
+        let remarks = crashpoint::judge::describe::product_remarks(&scenario, 0, Language::En);
         assert!(remarks[0].contains(said), "{remarks:?}");
     }
 }

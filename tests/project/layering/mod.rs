@@ -1,4 +1,4 @@
-//! Imports point down only: between the ten rooms, and inside `app` from the root to the features, `run_view`, `core`, `ui`. Yew and
+//! Imports point down only: between the rooms, and inside `app` from the root to the features, `run_view`, `core`, `ui`. Yew and
 //! the browser's interfaces are used only where they may.
 
 mod circles;
@@ -7,12 +7,14 @@ mod source;
 use source::{Source, Sources, is_within, written};
 
 /// The rooms, from the bottom. Those of one level do not know each other.
-const LEVELS: [&[&str]; 6] = [
+const LEVELS: [&[&str]; 8] = [
     &["base"],
     &["model", "catalog"],
     &["language", "engine"],
-    &["analysis"],
-    &["import", "export"],
+    &["judge"],
+    &["search"],
+    &["change"],
+    &["lessons", "library", "import", "export"],
     &["app", "cli"],
 ];
 
@@ -139,17 +141,20 @@ fn count_in(module: &str, text: &str) -> usize {
 #[test]
 fn a_room_knows_only_the_levels_below_it() {
     for (module, import, count) in [
-        ("analysis::verdict", "engine::World", 0),
-        ("engine::kernel", "analysis::Verdict", 1),
+        ("judge::verdict", "engine::World", 0),
+        ("engine::kernel", "judge::Verdict", 1),
         ("engine::kernel", "language::parse", 1),
         ("language::parser", "engine::World", 1),
+        ("judge::why", "search::DesignCheck", 1),
+        ("search::doubt", "change::edits", 1),
+        ("change::edits", "lessons::Lesson", 1),
         ("import::write", "export::link", 1),
         ("export::link", "import::Diagram", 1),
         ("cli::run", "app::Model", 1),
     ] {
         assert_eq!(count_in(module, &format!("use crate::{import};")), count, "{import}");
     }
-    assert_eq!(count_in("engine::kernel", "pub use crate::analysis::Verdict;"), 1);
+    assert_eq!(count_in("engine::kernel", "pub use crate::judge::Verdict;"), 1);
     assert_eq!(count_in("helpers", ""), 1);
 }
 
@@ -190,10 +195,10 @@ fn a_library_of_the_page_is_found_outside_of_its_modules() {
         ("app::component", 0, 1),
         ("app::timeline::component::axis", 0, 1),
         ("app::timeline::update", 1, 1),
-        ("analysis::verdict", 1, 1),
+        ("judge::verdict", 1, 1),
     ] {
         let counts = ["use yew::x;", "use web_sys::x;"].map(|text| count_in(module, text));
         assert_eq!(counts, [yew, web_sys], "{module}");
     }
-    assert_eq!(count_in("analysis::verdict", "// yew::x\n/// web_sys::x"), 0);
+    assert_eq!(count_in("judge::verdict", "// yew::x\n/// web_sys::x"), 0);
 }

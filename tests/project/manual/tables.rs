@@ -3,10 +3,10 @@
 use super::commands::{options_by_command, options_in};
 use super::{Document, code_spans};
 use crashpoint::Verdict;
-use crashpoint::analysis::edits::switches::SwitchKind;
 use crashpoint::base::limits;
 use crashpoint::base::texts::{self, Language};
 use crashpoint::catalog::scenarios;
+use crashpoint::change::edits::switches::SwitchKind;
 use crashpoint::model::program::{FaultKind, FindingKind, product};
 use std::collections::{BTreeMap, BTreeSet};
 

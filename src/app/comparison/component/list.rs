@@ -1,6 +1,5 @@
 //! The list of the compared designs. Each has its worst outcome, its run with the common faults, its costs, and its buttons.
 
-use crate::analysis::verdict::Verdict;
 use crate::app::comparison::ComparisonMessage;
 use crate::app::comparison::view::{COSTS, DesignColumn, cost_names};
 use crate::app::run_view::component::design_line;
@@ -9,6 +8,7 @@ use crate::app::ui::icon::{self, Icon, IconPath};
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
+use crate::judge::verdict::Verdict;
 use yew::prelude::*;
 
 pub(super) fn list(designs: &[DesignColumn], send: &Callback<ComparisonMessage>, language: Language) -> Html {

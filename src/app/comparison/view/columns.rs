@@ -1,9 +1,5 @@
 //! One design of the list: title, verdict, costs, and the faults that it cannot meet.
 
-use crate::analysis::costs::Costs;
-use crate::analysis::describe;
-use crate::analysis::load::TextError;
-use crate::analysis::verdict::Verdict;
 use crate::app::comparison::design::ComparedDesign;
 use crate::app::comparison::state::ComparedRuns;
 use crate::app::core::presets::is_edited;
@@ -12,6 +8,10 @@ use crate::app::core::session::Session;
 use crate::app::run_view::design_summary::DesignSummary;
 use crate::base::texts::{self, Language, duration};
 use crate::base::value::Name;
+use crate::judge::costs::Costs;
+use crate::judge::describe;
+use crate::judge::load::TextError;
+use crate::judge::verdict::Verdict;
 use crate::model::program::{Fault, MissingSite};
 use std::rc::Rc;
 

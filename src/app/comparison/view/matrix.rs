@@ -1,9 +1,5 @@
 //! The matrix of designs and crash points, on the page and as a Markdown table.
 
-use crate::analysis::describe;
-use crate::analysis::search::SweptPoint;
-use crate::analysis::verdict;
-use crate::analysis::verdict::{Finding, FindingDetails, Verdict};
 use crate::app::comparison::design::ComparedDesign;
 use crate::app::comparison::state::{ComparedRuns, ComparisonState, TAB};
 use crate::app::core::scenario::LoadedScenario;
@@ -12,8 +8,12 @@ use crate::app::run_view::design_count::with_doubts;
 use crate::base::texts;
 use crate::base::value::Name;
 use crate::export::share::{CellResult, MatrixPicture, PictureRow};
+use crate::judge::describe;
+use crate::judge::verdict;
+use crate::judge::verdict::{Finding, FindingDetails, Verdict};
 use crate::model::program::ProcessName;
 use crate::model::program::{Fault, FaultLocation, FindingKind, MissingSite, Point, Side};
+use crate::search::SweptPoint;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

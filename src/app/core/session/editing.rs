@@ -1,8 +1,6 @@
 //! Opening and editing texts. Nothing here takes away a reader's text without asking or a way back.
 
 use super::{AddressChange, NoticeId, NoticeKind, Overlay, Session};
-use crate::analysis::edits::Offer;
-use crate::analysis::story::Decisive;
 use crate::app::core::cover::Cover;
 use crate::app::core::design_text::scenario_id;
 use crate::app::core::history::HistoryEntry;
@@ -14,8 +12,10 @@ use crate::app::core::presets;
 use crate::app::core::revision::Revision;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crate::app::core::values::Opening;
+use crate::change::edits::Offer;
 use crate::engine::simulation::Trace;
 use crate::export::link::{self, Link, LinkError, SharedView};
+use crate::judge::story::Decisive;
 use std::rc::Rc;
 
 /// Stands for the last valid text of a document that has had none.

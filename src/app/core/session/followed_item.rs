@@ -1,12 +1,12 @@
 //! The item that a large run follows. It is derived from the run unless the reader chooses one, and no link holds it.
 
 use super::{AddressChange, Session};
-use crate::analysis::excerpt::{Excerpt, Highlights};
-use crate::analysis::journey::{ItemId, ItemIdentity};
 use crate::app::core::cover::Cover;
 use crate::app::core::kept::DocumentId;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::scenario::LoadedScenario;
+use crate::judge::excerpt::{Excerpt, Highlights};
+use crate::judge::journey::{ItemId, ItemIdentity};
 use crate::model::program::{FindingKind, Point};
 use std::rc::Rc;
 

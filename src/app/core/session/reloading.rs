@@ -1,8 +1,8 @@
 //! Replaces the open text by a newer version of its file, and keeps the reader's faults and play head.
 
 use super::Session;
-use crate::analysis::load;
 use crate::app::core::design_text::{faults_of, with_faults_of};
+use crate::judge::load;
 use std::rc::Rc;
 
 /// Two versions of a file.

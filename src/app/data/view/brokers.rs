@@ -1,9 +1,9 @@
 //! Brokers: the product each is like, the rules that come with it, and the words of the text that have no effect.
 
-use crate::analysis::describe;
 use crate::app::core::session::Session;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
+use crate::judge::describe;
 use crate::model::program::product::{self, Product};
 use crate::model::program::{BrokerSchema, Note};
 

@@ -18,7 +18,7 @@ pub(super) fn queues(context: &ViewContext<'_>, instants: &Instants) -> Vec<Queu
         let (messages, more) = messages(context, instants, index);
         let broker = program.brokers.get(usize::from(schema.broker));
         QueueView {
-            broker: broker.map_or_else(String::new, crate::analysis::describe::broker_label),
+            broker: broker.map_or_else(String::new, crate::judge::describe::broker_label),
             name: schema.name.to_string(),
             dead_letter: program
                 .queues

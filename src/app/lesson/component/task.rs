@@ -2,7 +2,6 @@
 //!
 //! Buttons that can do nothing any more keep the focus and are `aria-disabled`.
 
-use crate::analysis::edits::moves::Direction;
 use crate::app::core::command::{Command, Opening};
 use crate::app::lesson::LessonMessage;
 use crate::app::lesson::view::{
@@ -13,6 +12,7 @@ use crate::app::ui::icon::{self, Icon, IconPath};
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
+use crate::change::edits::moves::Direction;
 use crate::export::link::learning::LessonLink;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,6 +1,5 @@
 //! The lessons and exercises with the reader's progress: in *Learn*, and the exercises also in the picker.
 
-use crate::analysis::lessons::{self, Lesson, SOLVED_WITH_HELP};
 use crate::app::core::presets::{Facets, PickerGroup, PresetEntry, SearchTexts};
 use crate::app::core::session::Session;
 use crate::app::core::values::Opening;
@@ -9,6 +8,7 @@ use crate::app::lesson::state::{DIALOG, LessonState};
 use crate::app::lesson::visit::link_to;
 use crate::base::texts::{self, Language};
 use crate::export::link::learning::{LessonLink, LessonSource, Round};
+use crate::lessons::{self, Lesson, SOLVED_WITH_HELP};
 
 /// Empty while the dialog is closed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

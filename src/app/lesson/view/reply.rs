@@ -1,8 +1,8 @@
 //! The grade of an attempt in words.
 
-use crate::analysis::lessons::{Attempt, Standing, Target, Task};
 use crate::app::lesson::exam::Exam;
 use crate::base::texts::{self, Language};
+use crate::lessons::{Attempt, Standing, Target, Task};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reply {

@@ -2,15 +2,15 @@
 
 use super::listing::code_of;
 use super::overview::best;
-use crate::analysis::edits::moves::Direction;
-use crate::analysis::lessons::{self, Answer, Attempt, Target, Task};
 use crate::app::core::highlight;
 use crate::app::core::session::Session;
 use crate::app::lesson::exam::Exam;
 use crate::app::lesson::state::LessonState;
 use crate::app::lesson::visit::Visit;
 use crate::base::texts;
+use crate::change::edits::moves::Direction;
 use crate::export::link::learning::LessonLink;
+use crate::lessons::{self, Answer, Attempt, Target, Task};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TaskView {

@@ -2,7 +2,6 @@
 //!
 //! The field keeps its place while the list scrolls. Enter opens the best match, arrows move between the cards.
 
-use crate::analysis::verdict::Verdict;
 use crate::app::core::presets::{PickerGroup, PresetEntry, facet_name};
 use crate::app::core::values::Opening;
 use crate::app::picker::filter::{PickerFilter, choices};
@@ -15,6 +14,7 @@ use crate::base::texts;
 use crate::base::texts::Language;
 use crate::catalog::questions::{Example, examples};
 use crate::catalog::scenarios;
+use crate::judge::verdict::Verdict;
 use std::rc::Rc;
 use yew::prelude::*;
 

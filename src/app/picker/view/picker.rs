@@ -1,7 +1,6 @@
 //! The presets as the picker shows them: by folder, the stories of one design together.
 
 use super::title;
-use crate::analysis::verdict::Verdict;
 use crate::app::core::presets::{
     Facets, PickerGroup, PresetEntry, PresetListing, SearchTexts, facet_names, in_language,
 };
@@ -12,6 +11,7 @@ use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
 use crate::catalog::scenarios::{self, DesignNumber};
+use crate::judge::verdict::Verdict;
 use crate::model::program::FindingKind;
 use std::rc::Rc;
 

@@ -1,7 +1,6 @@
 //! The selected finding in full: its sentence, its reason, the events behind it and its symptoms. With several findings, a choice.
 
 use super::notes;
-use crate::analysis::verdict::Verdict;
 use crate::app::core::command::Command;
 use crate::app::result::ResultMessage;
 use crate::app::result::view;
@@ -10,6 +9,7 @@ use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
 use crate::base::texts;
 use crate::base::texts::Language;
+use crate::judge::verdict::Verdict;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -5,19 +5,19 @@ use super::cause::{self, CauseSentence};
 use super::design::{self, DesignView};
 use super::notes::{doubt_answers, doubt_offer, notes};
 use super::promises::{PromiseLine, PromiseView, effects, promise_lines, promises};
-use crate::analysis::describe;
-use crate::analysis::journey::ChainLink;
-use crate::analysis::search::{CrashHarm, Doubt};
-use crate::analysis::story;
-use crate::analysis::verdict::Verdict;
 use crate::app::result::ResultState;
 use crate::app::result::advice::AdviceAction;
 use crate::app::result::design::{DesignOutcome, is_broken};
 use crate::app::run_view::ViewContext;
 use crate::base::texts::{self, Language, duration, grouped};
 use crate::engine::simulation::trace::Ended;
+use crate::judge::describe;
+use crate::judge::journey::ChainLink;
+use crate::judge::story;
+use crate::judge::verdict::Verdict;
 use crate::model::draft::Draft;
 use crate::model::program::FindingKind;
+use crate::search::{CrashHarm, Doubt};
 
 /// The main sentence of the page. Shape and word carry it; colour only repeats it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! The sentences of a cause, and those of them that the card always shows.
 
-use crate::analysis::describe;
 use crate::app::core::scenario::JudgedRun;
 use crate::base::sentences::sentences;
 use crate::base::texts::{self, Language};
+use crate::judge::describe;
 use crate::model::program::{FaultKind, Scenario};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! The card's statement about the design.
 
-use crate::analysis::describe;
-use crate::analysis::search::{CrashHarm, database_assumptions};
-use crate::analysis::verdict::Verdict;
 use crate::app::result::design::{DesignOutcome, DesignState, is_broken};
 use crate::app::run_view::{ViewContext, design_count};
 use crate::base::texts::{self, Language, duration};
+use crate::judge::describe;
+use crate::judge::verdict::Verdict;
 use crate::model::program::RESTART_DEFAULT;
+use crate::search::{CrashHarm, database_assumptions};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DesignView {

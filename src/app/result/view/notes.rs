@@ -1,16 +1,16 @@
 //! The notes beside the verdict, each with the edits that it offers.
 
 use super::{NoteView, OfferView};
-use crate::analysis::describe;
-use crate::analysis::search::Doubt;
-use crate::analysis::suggest;
-use crate::analysis::verdict::{Note, Verdict};
 use crate::app::result::ResultState;
 use crate::app::result::advice::{Advice, AdviceAction, WeakPlace, missed};
 use crate::app::run_view::ViewContext;
 use crate::base::texts::{self, Language};
+use crate::change::suggest;
 use crate::engine::simulation::trace::EventKind;
+use crate::judge::describe;
+use crate::judge::verdict::{Note, Verdict};
 use crate::model::program::{Fault, Relation};
+use crate::search::Doubt;
 
 /// The notes of the verdict but the one that is its sentence, and the advice.
 pub(super) fn notes(state: &ResultState, context: &ViewContext<'_>) -> Vec<NoteView> {

@@ -1,10 +1,10 @@
 //! The counts of the promises: all of them for *Why*, and for the card a line below the chain or a line of effects in its place.
 
-use crate::analysis::verdict::{Assessment, PromiseCount};
 use crate::app::run_view::ViewContext;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::Language;
 use crate::catalog::scenarios;
+use crate::judge::verdict::{Assessment, PromiseCount};
 use crate::model::program::{PromiseScope, Scenario};
 
 /// From this many promises on, the card has a line of effects.

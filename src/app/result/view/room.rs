@@ -2,8 +2,6 @@
 
 use super::cause;
 use super::promises::has_effects_line;
-use crate::analysis::journey::ChainLink;
-use crate::analysis::verdict::Verdict;
 use crate::app::core::scenario::JudgedRun;
 use crate::app::core::session::Session;
 use crate::app::result::ResultState;
@@ -11,6 +9,8 @@ use crate::app::result::design::{DesignOutcome, is_broken};
 use crate::app::run_view::design_count;
 use crate::base::texts;
 use crate::export::text_width;
+use crate::judge::journey::ChainLink;
+use crate::judge::verdict::Verdict;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CardRoom {

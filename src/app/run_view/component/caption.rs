@@ -1,6 +1,6 @@
 //! A sentence with the names of items in their colours.
 
-use crate::analysis::story::{Caption, CaptionPiece};
+use crate::judge::story::{Caption, CaptionPiece};
 use yew::prelude::*;
 
 pub fn caption(caption: &Caption) -> Html {

@@ -1,8 +1,8 @@
 //! One design of a list: name, one sentence, dots, and the worst outcome. It has only spans, so that a button can hold it.
 
-use crate::analysis::verdict::Verdict;
 use crate::app::run_view::design_summary::{DesignSummary, OutcomeTone};
 use crate::app::ui::manual::with_code;
+use crate::judge::verdict::Verdict;
 use yew::prelude::*;
 
 pub fn design_line(name: &str, sentence: &str, summary: &DesignSummary) -> Html {

@@ -1,7 +1,7 @@
 //! The lines that a change adds and removes. Signs and elements tell them apart, colour only repeats it.
 
-use crate::analysis::edits::{DiffLine, LineChange};
 use crate::base::texts::{self, Language};
+use crate::change::edits::{DiffLine, LineChange};
 use crate::export::share::sign;
 use yew::prelude::*;
 

@@ -1,12 +1,12 @@
 //! The open menu, in words.
 
 use super::{EntryView, RowView};
-use crate::analysis::edits::building::{AdditionKind, Additions, NameProblem, Named, Obstacle};
 use crate::app::core::session::Session;
 use crate::app::switches::menu::{MENU, MenuNote};
 use crate::app::switches::state::SwitchesState;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
+use crate::change::edits::building::{AdditionKind, Additions, NameProblem, Named, Obstacle};
 use crate::model::program::Program;
 use crate::model::program::part::Part;
 

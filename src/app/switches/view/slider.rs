@@ -1,11 +1,11 @@
 //! The slider of a number with its strips. Places are thousandths of the slider's length.
 
-use crate::analysis::bound::{Bound, BoundRow, Outcome, ValueRange, Witness};
-use crate::analysis::verdict::Verdict;
 use crate::app::core::session::Session;
 use crate::app::switches::slider::Slider;
 use crate::app::switches::{BorderSide, Stops};
 use crate::base::texts::{self, Language};
+use crate::change::bound::{Bound, BoundRow, Outcome, ValueRange, Witness};
+use crate::judge::verdict::Verdict;
 
 /// Least distance between two labels of the scale, so that they fit a phone.
 const MARK_DISTANCE: usize = 150;

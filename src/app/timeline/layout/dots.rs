@@ -4,9 +4,9 @@ use super::grid::Grid;
 use super::rows::{LABELLED_STRIP, MARKED_STRIP, RowPlace};
 use super::slots::DOTS_APART;
 use super::{HANDLE, LaneRow, Pin};
-use crate::analysis::verdict::Verdict;
 use crate::app::timeline::view::{Marker, PreviewCell, StripView, Timeline};
 use crate::export::text_width;
+use crate::judge::verdict::Verdict;
 
 const RADIUS: i32 = 5;
 /// A dot takes the pointer this far to each side at most.

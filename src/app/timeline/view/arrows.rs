@@ -1,12 +1,12 @@
 //! Arrows between steps and their rows, messages and calls, and the refusals at their ends.
 
 use super::{ArrowKind, LaneArrow, LaneNote, TimelineContext, blocks, rows};
-use crate::analysis::journey::{Hop, HopKind};
 use crate::app::core::lanes::LaneOwner;
 use crate::app::run_view::items::ItemTag;
 use crate::base::fact::EventId;
 use crate::base::texts;
 use crate::engine::simulation::trace::EventKind;
+use crate::judge::journey::{Hop, HopKind};
 use crate::model::program::Relation;
 
 /// Arrows of one step at most: they lie on top of each other.

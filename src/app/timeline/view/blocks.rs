@@ -1,10 +1,6 @@
 //! Blocks: one for each event that has a column, with its words.
 
 use super::{BlockForm, StepBlock, TimelineContext, TransactionStep, transactions};
-use crate::analysis::describe;
-use crate::analysis::describe::event_table::{EventPlace, event_row};
-use crate::analysis::excerpt::step_of;
-use crate::analysis::journey::{Entry, HopKind, Journeys};
 use crate::app::core::lanes::LaneOwner;
 use crate::app::core::play_head::step_line;
 use crate::app::run_view::blocks::{BlockClass, StepKind, block_class, step_name, step_words};
@@ -14,6 +10,10 @@ use crate::base::short_names::abridged;
 use crate::base::texts::{self, rough_duration};
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::export::columns::{BREAK_MIN, HalfColumns, TimelineColumns};
+use crate::judge::describe;
+use crate::judge::describe::event_table::{EventPlace, event_row};
+use crate::judge::excerpt::step_of;
+use crate::judge::journey::{Entry, HopKind, Journeys};
 use crate::model::program::{FaultKind, Request};
 use std::mem::discriminant;
 

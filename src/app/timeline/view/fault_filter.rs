@@ -1,11 +1,11 @@
 //! The choice of the kind of fault that the previews are about, and their summary.
 
 use super::{TimelineContext, strip};
-use crate::analysis::verdict::Verdict;
 use crate::app::core::lanes::LaneOwner;
 use crate::app::core::session::MarkerId;
 use crate::base::texts;
 use crate::engine::simulation::FaultFilter;
+use crate::judge::verdict::Verdict;
 use crate::model::program::{FaultKind, Party, Program};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

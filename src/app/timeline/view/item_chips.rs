@@ -1,10 +1,10 @@
 //! The choice of the item that a large run follows.
 
-use crate::analysis::describe;
-use crate::analysis::journey::ItemId;
 use crate::app::run_view::ViewContext;
 use crate::base::texts;
 use crate::export::text_width;
+use crate::judge::describe;
+use crate::judge::journey::ItemId;
 
 /// More items are a menu in any width.
 const CHIPS_MAX: usize = 5;

@@ -1,10 +1,10 @@
 //! The faults as markers, and the places for a crash in a run that has none.
 
 use super::{Marker, NotReached, TimelineContext};
-use crate::analysis::describe;
 use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::core::session::MarkerId;
 use crate::export::columns::HalfColumns;
+use crate::judge::describe;
 use crate::model::program::{Fault, FaultKind, FaultLocation, Point, Side};
 
 /// Places for the spare crash at most.

@@ -1,7 +1,6 @@
 //! The menu of one marker: kind of fault, place, duration.
 
 use super::TimelineContext;
-use crate::analysis::describe;
 use crate::app::core::session::{MarkerId, Overlay};
 use crate::app::run_view::ViewContext;
 use crate::app::timeline::{TimelineMessage, TimelineState};
@@ -9,6 +8,7 @@ use crate::base::texts::{self, Language, duration};
 use crate::base::value::Millis;
 use crate::engine::simulation::FaultFilter;
 use crate::engine::simulation::trace::Injectable;
+use crate::judge::describe;
 use crate::model::program::FaultKind;
 use crate::model::program::{Fault, Side};
 

@@ -2,13 +2,13 @@
 
 use super::entry_state::EntryState;
 use super::{BarKind, TimelineContext, blocks};
-use crate::analysis::journey::{Entry, HopKind, ItemId};
 use crate::app::run_view::ViewContext;
 use crate::app::run_view::blocks::StepKind;
 use crate::base::fact::EventId;
 use crate::base::texts;
 use crate::engine::simulation::trace::{Event, EventKind, RecordChange, StepOutcome};
 use crate::export::columns::BREAK_MIN;
+use crate::judge::journey::{Entry, HopKind, ItemId};
 use crate::model::program::Relation;
 use std::collections::BTreeMap;
 

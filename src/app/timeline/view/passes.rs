@@ -1,14 +1,14 @@
 //! Groups the steps of each lane into passes, and says which passes matter. The layout gives those their words first.
 
 use super::{BlockForm, Lane, LaneKind, LanePass, Marker, PassRole, StepBlock, TimelineContext, blocks};
-use crate::analysis::excerpt::step_of;
-use crate::analysis::journey::HopKind;
 use crate::app::run_view::blocks::BlockClass;
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::engine::simulation::trace::EventKind;
 use crate::export::columns::{HalfColumns, TimelineColumn};
+use crate::judge::excerpt::step_of;
+use crate::judge::journey::HopKind;
 
 #[derive(Clone, Copy, PartialEq)]
 enum PassKey {

@@ -1,9 +1,9 @@
 //! The name that the result gives the item of a message: "claim 4711" for the message `n-9921`.
 
 use super::TimelineContext;
-use crate::analysis::journey::{Entry, ItemId};
-use crate::analysis::verdict;
 use crate::base::short_names::{abridged, with_short_uuids};
+use crate::judge::journey::{Entry, ItemId};
+use crate::judge::verdict;
 use crate::model::expression::Expr;
 use crate::model::program::{CAUSE, PromiseScope, Relation, SentencePart};
 

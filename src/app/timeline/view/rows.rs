@@ -2,11 +2,11 @@
 
 use super::entry_state::EntryState;
 use super::{BarKind, TimelineContext};
-use crate::analysis::journey::{Entry, HopKind};
 use crate::app::run_view::blocks::StepKind;
 use crate::base::fact::{Change, EventId, Fact, INITIAL};
 use crate::base::texts;
 use crate::engine::simulation::trace::{Event, EventKind};
+use crate::judge::journey::{Entry, HopKind};
 use crate::model::program::Relation;
 use std::collections::BTreeMap;
 

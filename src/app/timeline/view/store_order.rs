@@ -1,7 +1,7 @@
 //! The order in which tables, queues and outside parties get a row where height is short.
 
 use super::{TimelineContext, cause};
-use crate::analysis::story::BreachKind;
+use crate::judge::story::BreachKind;
 use crate::model::program::Relation;
 
 /// The harmed one, and then those that explain the result. A story is about its cause, so there the harm follows the places of the cause.

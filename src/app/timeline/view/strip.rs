@@ -1,8 +1,6 @@
 //! The strip under an instance's lane: the result of a fault at each snap point.
 
 use super::TimelineContext;
-use crate::analysis::excerpt::step_of;
-use crate::analysis::verdict::{self, Finding, Verdict};
 use crate::app::core::scenario::JudgedRun;
 use crate::app::core::session::MarkerId;
 use crate::app::timeline::preview_queue::is_usual;
@@ -12,6 +10,8 @@ use crate::base::texts;
 use crate::engine::simulation::InjectionSite;
 use crate::engine::simulation::trace::InstanceId;
 use crate::export::columns::{COLUMNS_MAX, HalfColumns};
+use crate::judge::excerpt::step_of;
+use crate::judge::verdict::{self, Finding, Verdict};
 use crate::model::program::{Fault, FaultKind, FaultLocation, Side};
 use std::rc::Rc;
 

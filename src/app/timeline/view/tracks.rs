@@ -4,13 +4,13 @@ use super::entry_state::EntryState;
 use super::messages::Phases;
 use super::rows::Histories;
 use super::{Bar, BarKind, TimelineContext, Track, result_name};
-use crate::analysis::journey::Entry;
-use crate::analysis::story::{Breach, BreachKind};
 use crate::app::core::scenario::JudgedRun;
 use crate::app::run_view::items::ItemTag;
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::{Inserting, SharedSort};
 use crate::export::columns::HalfColumns;
+use crate::judge::journey::Entry;
+use crate::judge::story::{Breach, BreachKind};
 use crate::model::program::Relation;
 use std::collections::BTreeSet;
 

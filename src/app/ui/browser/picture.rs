@@ -1,6 +1,6 @@
 //! The system picture on the screen: its room, and the item that is pointed at.
 
-use crate::analysis::journey::ItemId;
+use crate::judge::journey::ItemId;
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
 use wasm_bindgen::JsCast;

@@ -1,13 +1,13 @@
 //! The events of a run that its diagram is about. They are those that the page shows when the link of the run opens.
 
-use crate::analysis::excerpt::{Excerpt, ItemRun};
-use crate::analysis::journey::Journeys;
-use crate::analysis::story::Decisive;
-use crate::analysis::verdict::assess;
-use crate::analysis::why::Explainer;
 use crate::base::fact::EventId;
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::Trace;
+use crate::judge::excerpt::{Excerpt, ItemRun};
+use crate::judge::journey::Journeys;
+use crate::judge::story::Decisive;
+use crate::judge::verdict::assess;
+use crate::judge::why::Explainer;
 use crate::model::program::Scenario;
 
 pub(super) struct RunFocus {

@@ -1,10 +1,10 @@
 //! The shapes of the system picture. Colours are tokens of the palette.
 
-use crate::analysis::journey::ItemId;
 use crate::export::picture::{Frame, Palette};
 pub use crate::export::svg::Anchor;
 use crate::export::svg::{self, Font, Svg};
 use crate::export::text_width;
+use crate::judge::journey::ItemId;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum TextStyle {

@@ -2,14 +2,14 @@
 
 use super::widths::{LINE_PADDING, RING, VALUE_GAP, Widths, line_width};
 use super::{MEASURED_MAX, ROWS_MAX, widest_key};
-use crate::analysis::journey::{Entry, HopKind};
-use crate::analysis::story::{Breach, BreachKind};
 use crate::base::texts::{self, rough_duration};
 use crate::base::value::Millis;
 use crate::export::picture::contents::OFFSETS_MAX;
 use crate::export::picture::wires::{Wire, WireTarget};
 use crate::export::picture::{PicturedRun, Wiring};
 use crate::export::text_width::{bold, plain};
+use crate::judge::journey::{Entry, HopKind};
+use crate::judge::story::{Breach, BreachKind};
 use crate::model::program::{PromiseScope, Relation, Request};
 use std::collections::BTreeSet;
 

@@ -1,12 +1,12 @@
 //! The place of a crash on a slide: the last steps of the service, the bolt, and the step that never ran.
 
 use super::{Drawing, MARGIN, WIDTH};
-use crate::analysis::describe::StepWords;
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Trace, run};
 use crate::export::picture::Frame;
 use crate::export::share::{Answer, icons};
 use crate::export::svg::{Anchor, Font};
+use crate::judge::describe::StepWords;
 use crate::model::program::{Fault, FaultKind, Side};
 
 pub const HEIGHT: i32 = 52;

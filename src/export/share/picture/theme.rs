@@ -1,7 +1,7 @@
 //! Colours of pictures, as on the page.
 
-use crate::analysis::verdict::Verdict;
 use crate::export::picture::{Palette, palette};
+use crate::judge::verdict::Verdict;
 use std::sync::LazyLock;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

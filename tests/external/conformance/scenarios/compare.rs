@@ -1,10 +1,10 @@
 //! Compares the final state predicted by the engine with the real one.
 
 use super::scheduler::ObservedWorld;
-use crashpoint::analysis::verdict::{Evidence, judge};
 use crashpoint::base::fact::{Change, Fact, INITIAL};
 use crashpoint::base::value::{Row, Value};
 use crashpoint::engine::simulation::World;
+use crashpoint::judge::verdict::{Evidence, judge};
 use crashpoint::model::program::{Relation, Scenario};
 
 /// The compared parts of a final state, each with its name.

@@ -3,9 +3,9 @@
 //! Real servers process simultaneous events in any order. A real result that differs from the default order still
 //! agrees if the engine reaches it with another order; the report counts it separately.
 
-use crashpoint::analysis::search;
 use crashpoint::engine::simulation::{EVENTS_MAX, ExplorationControl, ExplorationPlan, ExploredSet, Explorer, World};
 use crashpoint::model::program::{Fault, Scenario};
+use crashpoint::search;
 
 /// Bound on the engine's work: some seconds.
 const WORK: u64 = 20_000_000;

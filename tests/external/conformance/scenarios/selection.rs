@@ -9,13 +9,13 @@ use super::unsupported::unsupported;
 use super::written::Written;
 use crate::options::Options;
 use crate::servers::Installation;
-use crashpoint::analysis::describe;
 use crashpoint::base::texts::Language;
 use crashpoint::base::value::Millis;
 use crashpoint::catalog::scenarios::{self, Preset};
 use crashpoint::engine::simulation::{
     EVENTS_MAX, ExplorationControl, ExplorationPlan, ExploredSet, Explorer, FaultFilter,
 };
+use crashpoint::judge::describe;
 use crashpoint::language;
 use crashpoint::language::edit::set_product;
 use crashpoint::model::program::product::Clause;

@@ -2,8 +2,8 @@
 
 use super::layout::{prepares, transacts};
 use super::stated::Stated;
-use crashpoint::analysis::describe;
 use crashpoint::base::texts::Language;
+use crashpoint::judge::describe;
 use crashpoint::model::program::product::Clause;
 use crashpoint::model::program::{Fault, Instruction, Party, Program, Request, Scenario, TriggerKind};
 

@@ -2,10 +2,10 @@
 
 use super::super::broker::BrokerError;
 use super::{HarnessError, Party, Scheduler, TIMEOUT, TaskState};
-use crashpoint::analysis::verdict::Evidence;
 use crashpoint::base::fact::Stamp;
 use crashpoint::base::value::Row;
 use crashpoint::engine::simulation::trace::Ended;
+use crashpoint::judge::verdict::Evidence;
 use crashpoint::model::program::Request;
 use std::rc::Rc;
 

@@ -3,8 +3,8 @@
 use super::super::protocol::{Command, Event};
 use super::agenda::AgendaEntry;
 use super::{HarnessError, Party, Scheduler, TRAVEL, TaskState};
-use crashpoint::analysis::verdict::Evidence;
 use crashpoint::base::fact::Fact;
+use crashpoint::judge::verdict::Evidence;
 use crashpoint::model::program::{Relation, TriggerKind};
 
 impl Scheduler<'_> {

@@ -1,0 +1,46 @@
+//! Changes the text of a design: by an offer against a broken promise or a doubt, or by a click.
+//!
+//! | module | job |
+//! |---|---|
+//! | `reading`, `writing` | the lines of a text and the facts of its program; the lines that several edits write |
+//! | `table` | the named [`EDITS`], each with its traits. An edit only proposes texts |
+//! | `design` | a proposed text with its runs and its sweep |
+//! | `rules` | which designs are offered, and in which order |
+//! | `offer` | an [`Offer`] and its sentences |
+//! | `search` | [`OfferSearch`] tries edits and their combinations, the smallest first, then other values of the numbers |
+//! | `early_search` | the same search for the page, which lists an offer before its check is over |
+//! | [`switches`], [`moves`] | edits that the user makes directly, whether they help or not |
+//! | `building` | additions, renamings and removals |
+//!
+//! A repair must not edit a promise, and no offer may remove the causes of a promise: the promise would then hold trivially.
+
+pub(crate) mod building;
+mod design;
+pub(crate) mod early_search;
+pub mod moves;
+mod offer;
+mod reading;
+mod rules;
+mod search;
+pub mod switches;
+mod table;
+mod writing;
+
+pub use crate::language::outline::{DiffLine, LineChange, difference};
+pub use offer::{Caveat, Offer, OfferKind};
+#[cfg(feature = "test-rooms")]
+pub use rules::{ranking_rule_names, vetoes::veto_names, witnesses::without_rule};
+pub use search::OfferSearch;
+pub use table::{EDITS, Edit};
+
+use crate::judge::load;
+use crate::model::program::{Fault, Scenario};
+use std::rc::Rc;
+
+fn read(text: &str) -> Option<Rc<Scenario>> {
+    load::read(text).ok().map(Rc::new)
+}
+
+fn faults(scenario: &Scenario) -> Vec<Fault> {
+    scenario.faults.iter().map(|line| line.fault.clone()).collect()
+}

@@ -1,0 +1,39 @@
+//! Reads, checks and rewrites the promises of a text. A promise is known by its head: its words up to the end of `matching`.
+
+use crate::base::limits::UNDISTURBED_EVENTS;
+use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::words::head_of;
+use crate::change::edits::table::without_sentences;
+use crate::engine::simulation::end_of;
+use crate::judge::verdict::judge;
+use crate::language::outline::{Block, Outline, Splice, Word, Words};
+use crate::model::program::{Promise, Scenario};
+
+pub(super) fn head<'d>(promise: &'d Block<'d>) -> Vec<Word<'d>> {
+    let (effect, rest) = head_of(promise);
+    [effect, rest].concat()
+}
+
+/// Each promise with its lines.
+pub(super) fn promises<'d>(editable: &'d Editable<'d>) -> impl Iterator<Item = (&'d Block<'d>, &'d Promise)> {
+    editable.declared("promise").zip(&editable.scenario.promises)
+}
+
+/// Returns the heads of the promises that the run without faults breaks.
+pub(super) fn broken_without_faults(text: &str, scenario: &Scenario) -> Vec<String> {
+    let (end, _) = end_of(&scenario.program, &[], UNDISTURBED_EVENTS);
+    let findings = judge(scenario, &end);
+    let outline = Outline::new(text);
+    let numbered = outline.declared("promise").enumerate();
+    numbered
+        .filter(|(index, _)| findings.iter().any(|finding| finding.promise == *index))
+        .map(|(_, promise)| outline.code(&head(promise)))
+        .collect()
+}
+
+/// Gives a promise another head. The places where its causes can wait stay.
+pub(super) fn with_head(editable: &Editable<'_>, promise: &Block<'_>, new: String) -> Vec<Splice> {
+    let mut splices = without_sentences(editable, promise);
+    splices.push((head(promise).span(), new));
+    splices
+}

@@ -1,0 +1,198 @@
+//! The inbox switch: no inbox, an inbox in a separate transaction, or an inbox in the transaction of the work.
+
+use super::guard::Guard;
+use super::site::{OFF, Site};
+use super::{SwitchKind, ack};
+
+use crate::change::edits::reading::consumer::{Consumer, MessageScope, consumers};
+use crate::change::edits::reading::editable::{Editable, on_database};
+use crate::change::edits::reading::facts::{StepFacts, is_promised};
+use crate::change::edits::reading::words::{action, does, encloses, is_about, table, variable};
+use crate::change::edits::writing::declaring::new_database;
+use crate::change::edits::writing::inbox_lines::{INBOX_COLUMNS, early_exit, inbox_insert, inbox_table, usual_answer};
+use crate::language;
+use crate::language::outline::{Block, Body, StatementKind, Words};
+
+const OWN: &str = "own-transaction";
+pub const SAME: &str = "same-transaction";
+const CHOICES: [&str; 3] = [OFF, OWN, SAME];
+
+pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site<'d>> {
+    let consumers = consumers(editable, bodies);
+    let numbered = consumers.iter().enumerate();
+    numbered
+        .filter_map(|(number, consumer)| site(editable, consumer, number))
+        .collect()
+}
+
+fn site<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>, number: usize) -> Option<Site<'d>> {
+    // An inbox around the whole block would deduplicate the batch by the id of a single message.
+    if consumer.places.first()?.body().takes_batch() {
+        return None;
+    }
+    let at = (consumer.service.name(), consumer.places.first()?.body().trigger.line);
+    let site = match guard(editable, consumer) {
+        Some(guard) if is_handed_on(editable, consumer, guard.table) => return None,
+        Some(guard) => {
+            let current = if guard.shared_work().is_empty() { OWN } else { SAME };
+            Site::new(SwitchKind::Inbox, at, (current, &CHOICES), move |choice| match choice {
+                OFF => guard.removed(),
+                OWN => guard.split(),
+                _ => match guard.moved_to_work() {
+                    Some(moved) => joined(&moved, number),
+                    None => guard.joined(),
+                },
+            })
+        }
+        None => {
+            let place = place_of_work(editable, consumer)?.clone();
+            Site::new(SwitchKind::Inbox, at, (OFF, &CHOICES), move |choice| match choice {
+                OWN => with_own_transaction(editable, &place),
+                _ => joined(&with_own_transaction(editable, &place)?, number),
+            })
+        }
+    };
+    // A rollback cannot undo a call, so an inbox helps less here.
+    let calls = consumer.lines().any(|block| editable.runs(block, StepFacts::calls));
+    Some(site.about(consumer.source).minor_if(calls))
+}
+
+/// Finds the guard that acts as an inbox. A checked insert into business data is idempotent work, not an inbox.
+fn guard<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>) -> Option<Guard<'d>> {
+    let mut guards = consumer.places.iter().flat_map(|place| Guard::all(editable, place));
+    guards.find(|guard| {
+        !is_promised(editable.scenario, guard.table)
+            && (!guard.work().is_empty() || is_handed_on(editable, consumer, guard.table))
+    })
+}
+
+/// True if a worker takes the rows of this table. Such an inbox is a queue: without it, no work would be done.
+fn is_handed_on(editable: &Editable<'_>, consumer: &Consumer<'_>, name: &str) -> bool {
+    let workers = editable
+        .triggers()
+        .filter(|trigger| editable.is_run_by(trigger, |pass| !pass.receives() && !pass.is_handler()));
+    let takes = |block: &Block<'_>| {
+        let reads = does(block, &["select"]) || action(block).has("returning");
+        reads && is_about(action(block), name) || block.is("follow") && is_about(&block.words, name)
+    };
+    let shared = editable.lines_run_by(consumer.trigger);
+    workers
+        .flat_map(|worker| editable.lines_run_by(worker))
+        .any(|line| takes(line) && shared.iter().all(|other| other.line != line.line))
+}
+
+/// The block that gets a new inbox. `None` if the consumer has no work, or only stores its message for a worker, once.
+fn place_of_work<'c, 'd>(editable: &Editable<'_>, consumer: &'c Consumer<'d>) -> Option<&'c MessageScope<'d>> {
+    let is_intake = |block: &Block<'_>| {
+        let is_queued = table(action(block)).is_some_and(|name| is_handed_on(editable, consumer, name));
+        action(block).has("on conflict") && is_queued
+    };
+    let mut effects = consumer
+        .lines()
+        .filter(|block| editable.steps_at(block).any(StepFacts::has_effect));
+    effects.find(|block| !is_intake(block))?;
+    let mut place = consumer.places.first()?;
+    while let Some(method) = method_with_all_writes(consumer, place) {
+        place = method;
+    }
+    Some(place)
+}
+
+/// Such a method takes the inbox if it knows the message id, or has a transaction and can be given that id.
+fn method_with_all_writes<'c, 'd>(
+    consumer: &'c Consumer<'d>,
+    caller: &MessageScope<'d>,
+) -> Option<&'c MessageScope<'d>> {
+    let editable = caller.editable;
+    let mut writes = caller.main_path();
+    writes.retain(|line| editable.writes(line));
+    let [call] = writes[..] else { return None };
+    let is_in_loop = editable.path_to(call.line).iter().any(|owner| owner.is("for"));
+    if is_in_loop || editable.transaction_at(call, None).is_some() {
+        return None;
+    }
+
+    let method = editable.method_of(call)?;
+    let place = consumer
+        .places
+        .iter()
+        .find(|place| place.body().trigger.line == method.line)?;
+    // The caller would repeat its own requests for a known message.
+    let sends_too = caller
+        .main_path()
+        .iter()
+        .any(|line| line.line != call.line && editable.sends(line));
+    let has_transaction = editable.runs(call, StepFacts::begins);
+    let can_get_id =
+        place.id_arguments.is_some() && (variable(call).is_none() || usual_answer(editable, method).is_some());
+    let is_apt = if has_transaction {
+        place.has_id || can_get_id
+    } else {
+        place.has_id && !sends_too
+    };
+    is_apt.then_some(place)
+}
+
+fn with_own_transaction(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
+    let body = place.body();
+    let (table, declarations, on) = match editable.database_of_work(body) {
+        Some(database) => {
+            let (table, declaration) = inbox_table(editable, body, database)?;
+            (table, Vec::from_iter(declaration), on_database(body, database))
+        }
+        None => {
+            let name = editable.unused(&format!("{}DB", body.service.name()));
+            let database = new_database(editable, body.service, &name, &format!("table inbox {INBOX_COLUMNS}"));
+            ("inbox".to_owned(), database, String::new())
+        }
+    };
+    let is_late = match ack::position(place) {
+        Some(position) => position != ack::FIRST,
+        None => place
+            .main_path()
+            .last()
+            .is_some_and(|last| editable.runs(last, StepFacts::acknowledges)),
+    };
+    let exit = match place.message.filter(|_| is_late) {
+        Some(message) => format!("ack {message}\n  done"),
+        None => early_exit(editable, body),
+    };
+    let insert = inbox_insert(&table, body.service.name(), &place.key);
+    let lines = format!("begin{on}\n{insert}\non duplicate\n  rollback{on}\n  {exit}\ncommit{on}");
+    let start = editable.lines(begin_in_try(place).or_else(|| first_work(body))?).start;
+    let splices = declarations
+        .into_iter()
+        .chain(place.id_arguments.clone()?)
+        .chain([editable.new_lines(start, start, &lines)]);
+    Some(editable.spliced(splices.collect()))
+}
+
+fn first_work<'d>(body: &Body<'d>) -> Option<&'d Block<'d>> {
+    let mut others = body
+        .statements
+        .iter()
+        .filter(|statement| statement.kind != StatementKind::Acknowledge);
+    Some(others.find(|statement| !statement.block.is("keep"))?.block)
+}
+
+/// The `begin` within a `try` whose transaction has all writes of the block, and no request before it.
+fn begin_in_try<'d>(place: &MessageScope<'d>) -> Option<&'d Block<'d>> {
+    let (editable, path) = (place.editable, place.main_path());
+    let begin = editable.transaction_at(path.iter().find(|line| editable.has_effect(line))?, None)?;
+    let owners = editable.path_to(begin.line);
+    let attempt = owners.iter().rfind(|owner| owner.is("try"))?;
+    let has_all_writes = path
+        .iter()
+        .all(|line| encloses(attempt, line) || !editable.writes(line));
+    (has_all_writes && !owners.iter().any(|owner| owner.is("for"))).then_some(begin)
+}
+
+/// Joins the inbox and the work into one transaction, for the consumer at this index.
+fn joined(text: &str, number: usize) -> Option<String> {
+    let scenario = language::parse_if_valid(text)?;
+    let editable = Editable::new(text, &scenario);
+    let bodies = editable.bodies();
+    let consumers = consumers(&editable, &bodies);
+    let guard = guard(&editable, consumers.get(number)?)?;
+    guard.joined()
+}

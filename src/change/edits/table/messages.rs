@@ -1,0 +1,132 @@
+//! Edits of the `key` and the `id` of messages.
+
+use crate::base::value::Value;
+use crate::change::edits::reading::editable::{Editable, name_before_columns};
+use crate::change::edits::reading::words::{action, does, name, resolved};
+use crate::language::outline::{Body, Splice, Word, Words};
+use crate::model::program::{CAUSE, OWN, Promise, PromiseKind, Relation};
+
+/// Makes an id from the fields of a `publish` and its old id.
+type NewId<'f> = dyn Fn(&[Word<'_>], &[Word<'_>]) -> Option<String> + 'f;
+
+/// The fields of each `publish` to a queue, or to a topic that has it.
+fn publishes<'e>(editable: &'e Editable<'e>, queue: &str) -> Vec<&'e [Word<'e>]> {
+    let mut topics = Vec::from_iter(editable.members("broker", "topic"));
+    topics.retain(|topic| topic.words.behind("to").is_some_and(|queues| queues.has(queue)));
+    let leads_there = |name: &str| name == queue || topics.iter().any(|topic| topic.name() == name);
+    let requests = editable
+        .service_blocks()
+        .filter(|block| does(block, &["publish"]))
+        .map(action);
+    requests
+        .filter(|request| name_before_columns(request).is_some_and(leads_there))
+        .filter_map(Words::inside)
+        .collect()
+}
+
+/// The value of a field of a message or a call.
+pub(super) fn field<'w>(fields: &'w [Word<'w>], name: &str) -> Option<&'w [Word<'w>]> {
+    fields.items().into_iter().find(|item| item[0].is(name))?.get(2..)
+}
+
+/// Messages get the key by which a promise orders them, and a queue without partitions has one message of each key in flight.
+pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
+    let ordered_by = editable.scenario.promises.iter().find_map(ordering_key);
+    let grouped = editable.queues().flat_map(|(block, queue)| {
+        let sent = publishes(editable, block.name());
+        let keyed = |fields: &&[Word<'_>]| {
+            let value = editable
+                .code(field(fields, ordered_by?).or_else(|| field(fields, field_stored_in(editable, ordered_by?)?))?);
+            Some(match field(fields, "key") {
+                Some(key) => (key.span(), value),
+                None => editable.appended(fields, &format!(", key = {value}")),
+            })
+        };
+        let is_ungrouped = !queue.rules.grouped && queue.rules.partitions.is_none();
+        let group = is_ungrouped.then(|| editable.appended(&block.words, " grouped"));
+        let rekeyed = Vec::from_iter(sent.iter().filter_map(keyed));
+        // The keys that the messages have may be the right ones, although the promise names a column like another field.
+        let has_key = sent.iter().any(|fields| field(fields, "key").is_some());
+        let variants = [has_key.then(Vec::new), Some(rekeyed).filter(|own| !own.is_empty())];
+        let with_group = move |own: Vec<Splice>| Vec::from_iter(own.into_iter().chain(group.clone()));
+        variants.into_iter().flatten().map(with_group)
+    });
+    editable.texts(grouped.filter(|splices| !splices.is_empty()))
+}
+
+/// The field of a message that an insert writes into a column of this name.
+fn field_stored_in<'e>(editable: &'e Editable<'e>, column: &str) -> Option<&'e str> {
+    let lines = Vec::from_iter(editable.service_blocks());
+    lines.iter().filter(|line| does(line, &["insert"])).find_map(|line| {
+        let insert = action(line);
+        let position = insert.inside()?.items().iter().position(|item| item.begins(column))?;
+        let value = *insert.behind("values")?.inside()?.items().get(position)?;
+        Some(resolved(value, &lines).behind(".")?.first()?.text)
+    })
+}
+
+/// The field whose messages must stay in order for a promise to hold.
+fn ordering_key(promise: &Promise) -> Option<&str> {
+    let fields = match &promise.kind {
+        PromiseKind::InOrder { per, .. } => per.as_ref()?.fields_of(OWN),
+        PromiseKind::Agree { matching, .. } => matching.fields_of(CAUSE),
+        _ => return None,
+    };
+    Some(fields.last()?)
+}
+
+/// Different messages that share an id get ids of their own: with the value of another field, or new ones.
+pub fn own_id(editable: &Editable<'_>) -> Vec<String> {
+    let mut changes = Vec::from_iter(editable.bodies().iter().filter_map(|body| id_of_retry(editable, body)));
+    for (number, queue) in (0..).zip(&editable.scenario.program.queues) {
+        let rows = Vec::from_iter(
+            editable
+                .end()
+                .facts(Relation::Queue(number))
+                .iter()
+                .map(|fact| &fact.row),
+        );
+        let shared = rows.iter().enumerate().find_map(|(index, row)| {
+            let id = row.get("id").filter(|id| **id != Value::Null)?;
+            Some((
+                *row,
+                *rows[..index]
+                    .iter()
+                    .find(|other| other.get("id") == Some(id) && *other != row)?,
+            ))
+        });
+        let Some((one, other)) = shared else { continue };
+        let sent = publishes(editable, &queue.name);
+        let with_id = |id: &NewId<'_>| -> Option<Vec<Splice>> {
+            let new = sent
+                .iter()
+                .map(|fields| field(fields, "id").and_then(|old| Some((old.span(), id(fields, old)?))));
+            new.collect()
+        };
+        changes.extend(with_id(&|_, old| {
+            (old.len() == 1 && old[0].text.starts_with('\'')).then(|| "fresh('message')".to_owned())
+        }));
+        for (name, _) in one.fields().filter(|(name, value)| other.get(name) != Some(value)) {
+            changes.extend(with_id(&|fields, old| {
+                Some(format!(
+                    "{} || '-' || {}",
+                    editable.code(old),
+                    editable.code(field(fields, name)?)
+                ))
+            }));
+        }
+    }
+    editable.texts(changes)
+}
+
+/// A receiver sends its message to its own queue again, which would drop that retry by its id.
+fn id_of_retry(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
+    let queue = name(editable.trigger_of(body.trigger)?.words.behind("receive")?)?;
+    editable
+        .queues()
+        .find(|(block, own)| block.name() == queue && own.rules.dedupe.is_some())?;
+    let mut requests = body.statements.iter().map(|own| own.request());
+    let retry = requests.find(|own| own.begins("publish") && name_before_columns(own) == Some(queue))?;
+    let id = field(retry.inside()?, "id").filter(|id| id.len() == 3 && id.has(". id"))?;
+    Some(vec![(id.span(), "fresh('retry')".to_owned())])
+}

@@ -1,0 +1,74 @@
+//! The lines that store the id of a message, and end the pass for a known one.
+
+use crate::change::edits::reading::editable::{Editable, tables};
+use crate::change::edits::reading::words::{action, does, lookup_condition};
+use crate::language::outline::{Block, Body, Splice, WordKind};
+
+pub const INBOX_COLUMNS: &str = "(consumer text, message_id text, unique (consumer, message_id))";
+
+/// The name of the database's inbox, and its declaration if it is new.
+pub fn inbox_table(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>) -> Option<(String, Option<Splice>)> {
+    let known = tables(database).find(|(_, table)| editable.code(&table.words).ends_with(INBOX_COLUMNS));
+    if let Some((name, _)) = known {
+        return Some((name.to_owned(), None));
+    }
+    let name = editable.free_table(body, database, "inbox");
+    let declaration = editable.with_table(database, &format!("table {name} {INBOX_COLUMNS}"))?;
+    Some((name, Some(declaration)))
+}
+
+/// The column list of the insert into a new inbox. Other code recognises that insert by this text.
+pub const INBOX_INSERT: &str = "(consumer, message_id) values";
+
+pub fn inbox_insert(table: &str, consumer: &str, key: &str) -> String {
+    format!("insert into {table} {INBOX_INSERT} ('{consumer}', :{key}::text)")
+}
+
+/// The field of a message, or the argument of a handler, that the insert of [`inbox_insert`] in this line stores.
+pub fn stored_field(line: &str) -> Option<&str> {
+    let (_, values) = line.split_once(INBOX_INSERT)?;
+    values.split_once("::text")?.0.rsplit(['.', ':']).next()
+}
+
+/// The statement that ends a pass whose work is already done.
+pub fn early_exit(editable: &Editable<'_>, body: &Body<'_>) -> String {
+    let plain = if body.trigger.is("handle") { "return" } else { "done" };
+    usual_answer(editable, body.trigger).unwrap_or_else(|| plain.to_owned())
+}
+
+/// The `return` that ends a block without an error, if its value is a constant such as 200.
+pub fn usual_answer(editable: &Editable<'_>, owner: &Block<'_>) -> Option<String> {
+    let last = owner.children.iter().rfind(|line| !line.is("on"))?;
+    if last.is("try") {
+        return usual_answer(editable, last);
+    }
+    let [verb, value] = &last.words[..] else { return None };
+    let is_constant = matches!(value.kind, WordKind::Int(_) | WordKind::Text) || value.is("true");
+    (verb.is("return") && is_constant).then(|| editable.code(&last.words))
+}
+
+/// The handler that ends the pass if this table already has the row.
+pub fn on_duplicate(editable: &Editable<'_>, body: &Body<'_>, table: &str, rollback: Option<String>) -> String {
+    let mut lines = vec!["on duplicate".to_owned()];
+    lines.extend(rollback);
+    let ack = body
+        .trigger
+        .descendants()
+        .into_iter()
+        .rfind(|line| does(line, &["ack"]));
+    lines.extend(ack.map(|ack| editable.code(action(ack))));
+    lines.push(answer_if_found(editable, body, table).unwrap_or_else(|| early_exit(editable, body)));
+    lines.join("\n  ")
+}
+
+/// The `return` of the branch that follows the look-up of a row in this table, if its value is a constant.
+fn answer_if_found(editable: &Editable<'_>, body: &Body<'_>, table: &str) -> Option<String> {
+    let lines = body.statements.iter().map(|statement| statement.block);
+    let from_lookup = lines.skip_while(|line| lookup_condition(&line.words, table).is_none());
+    let branch = from_lookup.take(2).find(|line| line.is("if"))?;
+
+    let exit = action(branch.children.last().unwrap_or(branch));
+    let [verb, value] = exit else { return None };
+    let is_constant = value.kind != WordKind::Name || value.is("true") || value.is("false");
+    (verb.is("return") && is_constant).then(|| editable.code(exit))
+}

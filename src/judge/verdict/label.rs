@@ -1,0 +1,299 @@
+//! Names of rows and relations: `order 1001`, `shop.orders`.
+
+use super::item_key::item_key;
+use super::uuid_names::{ItemName, UuidNames};
+use super::{Subject, nouns};
+use crate::base::short_names::with_short_uuids;
+use crate::base::texts::{self, Language};
+use crate::base::value::Value;
+use crate::judge::describe;
+use crate::model::program::{Program, Relation, Scenario};
+use std::fmt::Display;
+
+/// The name of a subject in reports. Baselines store it, so null keys and the names of dead-letter queues are not replaced.
+pub fn subject_label(subject: &Subject, program: &Program) -> String {
+    match (&subject.row, &subject.name) {
+        (Some(_), None) => format!(
+            "{} {}",
+            singular(program.short_relation_name(subject.relation)),
+            subject.key
+        ),
+        _ => named(subject, &subject.key, program, Language::En),
+    }
+}
+
+/// The [`entry_name`] of a subject: `order 1001`. A relation as a whole has its full name.
+pub fn subject_name(subject: &Subject, program: &Program, language: Language) -> String {
+    readable(subject, &subject.shown_key(), program, language)
+}
+
+/// As [`subject_name`], but the cause of a promise has the name of its item.
+pub(crate) fn item_name(subject: &Subject, scenario: &Scenario, language: Language) -> String {
+    let row = subject.row.as_ref().filter(|_| subject.name.is_none());
+    let key = row.and_then(|row| item_key(&scenario.program, &scenario.promises, subject.relation, row));
+    let key = key.unwrap_or_else(|| subject.shown_key());
+    with_short_uuids(&readable(subject, &key, &scenario.program, language))
+}
+
+/// As [`named`], with the name of its item in place of a generated key.
+fn readable(subject: &Subject, key: &Value, program: &Program, language: Language) -> String {
+    if let Some(item) = &subject.item {
+        return item.of_entry_in(subject.relation, program, language);
+    }
+    let name = named(subject, key, program, language);
+    subject.uuid_names.in_sentence(&name, program, language)
+}
+
+impl ItemName {
+    /// "trip 4".
+    fn spelled(&self, program: &Program, language: Language) -> String {
+        entry_name(program, self.relation, &self.key, language)
+    }
+
+    /// "contract 3" in the table of contracts, "the job of contract 3" in that of jobs.
+    pub(crate) fn of_entry_in(&self, relation: Relation, program: &Program, language: Language) -> String {
+        let (noun, item) = (entry_noun(program, relation, language), self.spelled(program, language));
+        if noun == entry_noun(program, self.relation, language) {
+            return item;
+        }
+        texts::entry_of_item(language, &noun, &item)
+    }
+}
+
+impl UuidNames {
+    /// Puts names in place of uuids. One without quotes follows a noun, and so gets only the key.
+    pub(crate) fn in_sentence(&self, text: &str, program: &Program, language: Language) -> String {
+        self.replaced(text, &|name, is_quoted| match is_quoted {
+            true => format!("'{}'", name.spelled(program, language)),
+            false => name.key.clone(),
+        })
+    }
+
+    /// Puts names in place of the uuids in the description of an event: "receives message 'trip 4'".
+    pub(crate) fn in_event(&self, text: &str, program: &Program, language: Language) -> String {
+        self.replaced(text, &|name, _| format!("'{}'", name.spelled(program, language)))
+    }
+}
+
+fn named(subject: &Subject, key: &Value, program: &Program, language: Language) -> String {
+    match (&subject.row, &subject.name) {
+        (None, _) => program.relation_name(subject.relation),
+        (Some(_), Some(name)) => texts::subject(language, key, name),
+        (Some(_), None) => entry_name(program, subject.relation, key, language),
+    }
+}
+
+impl Subject {
+    /// The key for a reader. The key of a group is the value that its rows share, even if that is null.
+    pub(super) fn shown_key(&self) -> Value {
+        match (&self.row, &self.name) {
+            (Some(row), None) => describe::key_or_first_value(&self.key, row),
+            _ => self.key.clone(),
+        }
+    }
+}
+
+/// Returns the noun for an entry of a relation, and its key: "order 1001", "Bestellung 1001".
+pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, language: Language) -> String {
+    let (noun, key) = (entry_noun(program, relation, language), key.to_string());
+    if begins_with_word(&key, &noun) {
+        return with_short_uuids(&key);
+    }
+    with_short_uuids(&format!("{noun} {key}"))
+}
+
+/// True for `order-1` and "order". Such a key is a whole name.
+fn begins_with_word(key: &str, word: &str) -> bool {
+    let Some((first, rest)) = key.split_at_checked(word.len()) else {
+        return false;
+    };
+    first.eq_ignore_ascii_case(word) && rest.starts_with(|next: char| !next.is_alphabetic())
+}
+
+fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {
+    let relation = origin(program, relation);
+    let name = program.short_relation_name(relation);
+    match nouns::noun(program, relation, language) {
+        Some(noun) => noun.one.to_owned(),
+        None if name.ends_with("outbox") => texts::entry_noun(language, "outbox").to_owned(),
+        None if let Some(noun) = nouns::of_model(name, language) => noun.to_owned(),
+        // A participle such as `failed` or `shipped` is the state of an entry, not its name.
+        None if nouns::is_translated(language) || name.ends_with("ed") => {
+            texts::entry_noun(language, nouns::kind(relation)).to_owned()
+        }
+        None => own_noun(name, language)
+            .or_else(|| own_noun(topic_name(program, relation)?, language))
+            .unwrap_or_else(|| name.to_owned()),
+    }
+}
+
+/// The name of the only topic that fills a queue. It says what the messages are, where the queue is named after its reader.
+fn topic_name(program: &Program, relation: Relation) -> Option<&str> {
+    let Relation::Queue(queue) = relation else {
+        return None;
+    };
+    let mut topics = program.topics_of(queue);
+    match (topics.next(), topics.next()) {
+        (Some(topic), None) => Some(&topic.name),
+        _ => None,
+    }
+}
+
+/// A dead letter keeps the name that it had in its queue, if only one queue moves its messages there.
+fn origin(program: &Program, relation: Relation) -> Relation {
+    let Relation::Queue(queue) = relation else {
+        return relation;
+    };
+    let mut sources = program.sources_of_dead_letters(queue);
+    match (sources.next(), sources.next()) {
+        (Some(source), None) => Relation::Queue(source),
+        _ => relation,
+    }
+}
+
+/// Returns "1 order", "2 orders"; a relation without a noun gives "2 rows in outbox".
+pub fn number_of(program: &Program, count: usize, relation: Relation, language: Language) -> String {
+    let name = program.short_relation_name(relation);
+    let has_own_words = matches!(relation, Relation::Changes { .. } | Relation::Dead(_));
+    let noun = match nouns::noun(program, relation, language) {
+        Some(noun) => Some((noun.one.to_owned(), noun.several)),
+        None => own_noun(name, language).map(|one| (one, name)),
+    };
+    match noun.filter(|_| !has_own_words) {
+        Some((one, several)) => format!("{count} {}", if count == 1 { &one } else { several }),
+        None => number_in(program, count, relation, language),
+    }
+}
+
+/// Like [`number_of`], but not with the noun of the cause: "1 order → 2 messages in orders".
+pub fn number_of_effects(
+    program: &Program,
+    count: usize,
+    [cause, effect]: [Relation; 2],
+    language: Language,
+) -> String {
+    let named = |relation| number_of(program, count, relation, language);
+    match cause != effect && named(cause) == named(effect) {
+        true => number_in(program, count, effect, language),
+        false => named(effect),
+    }
+}
+
+pub(super) fn number_in(program: &Program, count: usize, relation: Relation, language: Language) -> String {
+    let name = program.short_relation_name(relation);
+    match relation {
+        Relation::Changes { .. } => texts::count_changes(language, &count, &name),
+        Relation::Dead(_) => texts::count_dead_letters(language, &count, &name),
+        Relation::Table { .. } => texts::count_rows(language, &count, &name),
+        Relation::Queue(_) => texts::count_messages(language, &count, &name),
+        Relation::Outside(_) => texts::count_calls(language, &count, &name),
+    }
+}
+
+/// Returns an entry of a relation as the object of a sentence: "the event", "the call to bank".
+pub(super) fn the_entry(program: &Program, relation: Relation, language: Language) -> String {
+    let name = program.short_relation_name(relation);
+    match (relation, nouns::noun(program, relation, language)) {
+        (Relation::Changes { .. }, _) => texts::the_entry(language, "changes", &name),
+        (_, Some(noun)) => noun.object.to_owned(),
+        _ if let Some(one) = own_noun(name, language) => texts::the_entry(language, "noun", &one),
+        _ => texts::the_entry(language, nouns::kind(relation), &name),
+    }
+}
+
+/// Returns the singular of a plural name. Only for English, the language of the names.
+fn own_noun(name: &str, language: Language) -> Option<String> {
+    const NOT_PLURAL: &str = "analytics apns aws cms dns fts gcs jms kms mms nats news postgres ses sms sns sqs";
+    let is_plural = NOT_PLURAL.split(' ').all(|word| name.rsplit('_').next() != Some(word));
+    Some(singular(name)).filter(|one| is_plural && one != name && !nouns::is_translated(language))
+}
+
+/// A value inside a sentence: text in quotes, everything else bare.
+pub(crate) fn quoted(value: &Value) -> String {
+    match value {
+        Value::Text(text) => format!("'{text}'"),
+        Value::Row(row) => {
+            let values: Vec<String> = row.values().iter().map(quoted).collect();
+            values.join(", ")
+        }
+        other => other.to_string(),
+    }
+}
+
+/// The singular of an English plural by its ending; other names stay as they are.
+pub(crate) fn singular(name: &str) -> String {
+    /// Endings and their replacements; the first that fits.
+    const RULES: [(&str, &str); 16] = [
+        // Singular, or the same in both numbers.
+        ("series", "series"),
+        ("species", "species"),
+        ("ss", "ss"),
+        ("us", "us"),
+        ("is", "is"),
+        // entries → entry; ties → tie is handled below.
+        ("ies", "y"),
+        ("sses", "ss"),
+        ("shes", "sh"),
+        ("ches", "ch"),
+        ("xes", "x"),
+        ("zzes", "zz"),
+        // houses, causes, but statuses, buses.
+        ("ouses", "ouse"),
+        ("auses", "ause"),
+        ("uses", "us"),
+        // cases, purchases, sizes: the e belongs to the word.
+        ("es", "e"),
+        ("s", ""),
+    ];
+    let rule = RULES
+        .iter()
+        .find_map(|(ending, instead)| Some((name.strip_suffix(ending)?, *instead)));
+    match rule {
+        Some((stem, "y")) if stem.chars().count() < 2 => format!("{stem}ie"),
+        Some((stem, instead)) if !(stem.is_empty() && instead.is_empty()) => format!("{stem}{instead}"),
+        _ => name.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::singular;
+
+    #[test]
+    fn plurals_become_singular_by_their_ending() {
+        for (plural, one) in [
+            ("orders", "order"),
+            ("parcels", "parcel"),
+            ("boxes", "box"),
+            ("cases", "case"),
+            ("entries", "entry"),
+            ("ties", "tie"),
+            ("batches", "batch"),
+            ("addresses", "address"),
+            ("houses", "house"),
+            ("statuses", "status"),
+            ("prizes", "prize"),
+            ("invoices", "invoice"),
+            ("order_lines", "order_line"),
+        ] {
+            assert_eq!(singular(plural), one);
+        }
+    }
+
+    #[test]
+    fn a_singular_name_stays_as_it_is() {
+        for name in [
+            "outbox",
+            "bank",
+            "status",
+            "address",
+            "paid",
+            "series",
+            "s",
+            "events_dead",
+            "Ömer",
+        ] {
+            assert_eq!(singular(name), name);
+        }
+    }
+}

@@ -1,0 +1,396 @@
+//! The table of variants in which a design that holds is swept again. Each is an edited text, and is made only where it can matter.
+//!
+//! A long restart takes 10 minutes, or outlasts the longest age in the text apart from `dedupe`: up to an hour, or 4,000 rounds of its
+//! fastest poll.
+//!
+//! To add a doubt, add a row at the end of the table, and one to `docs/doubts.md`. Its kind is a string, which baselines store.
+
+use super::client_rules::with_settings;
+use super::row_order::WrittenSelect;
+use super::second_item::{self, SecondItems};
+use crate::base::fact::Fact;
+use crate::base::sorting::Inserting;
+use crate::base::value::{Millis, Value};
+use crate::engine::simulation::Trace;
+use crate::engine::simulation::end_of;
+use crate::engine::simulation::trace::{Ended, EventKind, StepOutcome};
+use crate::judge::verdict::judge;
+use crate::language::outline::{Block, Outline, WordKind, Words};
+use crate::language::{edit, parse_if_valid, timers_of};
+use crate::model::program::settings::OtherRule;
+use crate::model::program::value_flow::ValueFlow;
+use crate::model::program::{
+    Dedupe, FaultKind, FaultLocation, Instruction, Point, Promise, PromiseKind, QueueSchema, RESTART_DEFAULT, Relation,
+    Request, Scenario, Service, Side, StepId, TriggerKind, product,
+};
+use crate::model::sql::Statement;
+use crate::search::doubt::{Case, LONG_RESTART};
+use crate::search::{FaultFilter, Horizon, Timing};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// Shortest call during which another instance can take over the work.
+const TAKEOVER: Millis = 100;
+
+/// A prime number of partitions at which few keys share one.
+const MANY_PARTITIONS: i64 = 61;
+
+/// A variant of a design.
+#[derive(Clone)]
+pub(super) struct Trial {
+    pub case: Case,
+    pub text: String,
+    /// The line of the design that the case is about. `None`: that of the fault.
+    pub line: Option<u32>,
+    /// The fault that is added at each of its places, or only at those `among`.
+    pub filter: FaultFilter,
+    pub among: Option<Rc<BTreeSet<FaultLocation>>>,
+    /// Whether to report an exceeded `at most N`. Most trials do not: the author chose N for the inputs and duration of the written run.
+    pub counts_growth: bool,
+    /// Whether to report differences.
+    pub compares: bool,
+}
+
+/// A design with its run without a crash.
+pub(super) struct TrialSource<'a> {
+    pub outline: Outline<'a>,
+    pub scenario: &'a Scenario,
+    pub trace: &'a Trace,
+    pub events_max: u32,
+}
+
+const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 8] = [
+    without_faults,
+    second_item,
+    row_orders,
+    message_order,
+    other_partitions,
+    crash_during_call,
+    named_products,
+    long_restart,
+];
+
+impl TrialSource<'_> {
+    pub fn trials(&self) -> Vec<Trial> {
+        let mut trials = Vec::from_iter(TABLE.iter().flat_map(|row| row(self)));
+        let for_limits = Vec::from_iter(trials.iter().filter_map(|trial| self.for_limits(trial)));
+        trials.extend(for_limits);
+        trials
+    }
+
+    /// Repeats a trial for the `at most N` that it tolerates, if it has the inputs of the text and the design comes to rest.
+    /// One sweep cannot do both, because it seeks no difference in a run that breaks a promise.
+    fn for_limits(&self, trial: &Trial) -> Option<Trial> {
+        let mut promises = self.scenario.promises.iter();
+        let has_limit = promises.any(|promise| matches!(promise.kind, PromiseKind::AtMost(..)));
+        let has_more_items = matches!(trial.case, Case::SecondItem | Case::WithoutFaults);
+        if !has_limit || trial.counts_growth || has_more_items || self.trace.ended != Ended::Rest {
+            return None;
+        }
+        Some(Trial {
+            counts_growth: true,
+            compares: false,
+            ..trial.clone()
+        })
+    }
+
+    /// For a text with more items or a longer run.
+    fn enlarged(&self, case: Case, text: String) -> Trial {
+        let holds = |scenario: Scenario| {
+            judge(
+                &scenario,
+                &end_of(&scenario.program, self.trace.faults(), self.events_max).0,
+            )
+            .is_empty()
+        };
+        Trial {
+            counts_growth: limits_only_effects(self.scenario) && parse_if_valid(&text).is_some_and(holds),
+            ..Trial::new(case, text, None)
+        }
+    }
+
+    /// The steps of the run: time that each took, its name, and its request with its outcome.
+    fn steps(&self) -> impl Iterator<Item = (Millis, StepId, &Request, &StepOutcome)> {
+        self.trace.events.iter().filter_map(|event| {
+            let EventKind::Step {
+                step,
+                visit,
+                line,
+                ref outcome,
+                ..
+            } = event.kind
+            else {
+                return None;
+            };
+            let instance = event.instance?;
+            let request = self.scenario.program.service_of(instance)?.request(step, line)?;
+            let took = event.replied_at.unwrap_or(event.at) - event.sent_at;
+            Some((took, StepId { instance, step, visit }, request, outcome))
+        })
+    }
+
+    /// The last entry decides what a copy agrees with, so that promise is about order too.
+    fn promises_order(&self) -> bool {
+        let mut promises = self.scenario.promises.iter();
+        promises.any(|promise| matches!(promise.kind, PromiseKind::InOrder { .. } | PromiseKind::Agree { .. }))
+    }
+
+    fn statement(&self, line: u32) -> Option<&Block<'_>> {
+        let mut blocks = self.outline.declared("service").flat_map(Block::descendants);
+        blocks.find(|block| block.line == line)
+    }
+}
+
+impl Trial {
+    /// The scenario of its text, with the rule that no text can state.
+    pub fn with_rule(&self, scenario: Scenario) -> Scenario {
+        match self.case {
+            Case::PartitionOrder(_) => {
+                with_settings(&scenario, |own| own.other_rule = Some(OtherRule::NewestPartitionFirst))
+            }
+            _ => scenario,
+        }
+    }
+
+    fn new(case: Case, text: String, line: Option<u32>) -> Trial {
+        Trial {
+            case,
+            text,
+            line,
+            filter: FaultFilter::CRASH,
+            among: None,
+            counts_growth: false,
+            compares: true,
+        }
+    }
+}
+
+/// True if there is an `at most N`, and each counts entries that never go away. A backlog cannot break such a promise.
+pub(super) fn limits_only_effects(scenario: &Scenario) -> bool {
+    let program = &scenario.program;
+    let is_deletion = |request: &&Request| {
+        matches!(
+            request,
+            Request::Sql {
+                statement: Statement::Delete(_) | Statement::With(_),
+                ..
+            }
+        )
+    };
+    let requests = program
+        .services
+        .iter()
+        .flat_map(Service::requests)
+        .map(|(.., request)| request);
+    let emptied = Vec::from_iter(
+        requests
+            .filter(is_deletion)
+            .flat_map(|request| program.written_by(request)),
+    );
+    let is_lasting = |promise: &Promise| match &promise.kind {
+        PromiseKind::AtMost(_, set) => Some(match set.relation {
+            Relation::Table { .. } => set.filter.is_none() && !emptied.contains(&set.relation),
+            Relation::Queue(_) => false,
+            _ => true,
+        }),
+        _ => None,
+    };
+    let lasting = Vec::from_iter(scenario.promises.iter().filter_map(is_lasting));
+    !lasting.is_empty() && !lasting.contains(&false)
+}
+
+fn without_faults(source: &TrialSource<'_>) -> Vec<Trial> {
+    let (text, lines) = (source.outline.text, &source.scenario.faults);
+    let first = lines.iter().find(|line| !line.fault.kind().is_replaced_in_sweeps());
+    let without = || {
+        lines
+            .iter()
+            .rev()
+            .fold(text.to_owned(), |text, own| edit::remove(&text, own.line))
+    };
+    Vec::from_iter(first.map(|first| Trial::new(Case::WithoutFaults, without(), Some(first.line))))
+}
+
+/// For a loop, a batch or a poll that never had more than one item.
+fn second_item(source: &TrialSource<'_>) -> Vec<Trial> {
+    let (program, text) = (&source.scenario.program, source.outline.text);
+    let is_loop = |instruction: &Instruction| matches!(instruction, Instruction::ForStart { .. });
+    let takes_several = |(kind, code): (&TriggerKind, &[Instruction])| {
+        matches!(kind, TriggerKind::Every(_)) || code.iter().any(is_loop)
+    };
+    let has_batch = program.settings.intakes.values().any(|intake| intake.batch.is_some());
+    let had_several = source.steps().any(|(.., request, outcome)| {
+        let is_insert = matches!(
+            request,
+            Request::Sql {
+                statement: Statement::Insert(_),
+                ..
+            }
+        );
+        matches!(outcome, StepOutcome::Rows(2..)) && !is_insert
+    });
+    if had_several || !has_batch && !program.blocks().any(takes_several) {
+        return Vec::new();
+    }
+    let trial = match second_item::items(text, source.events_max) {
+        SecondItems::One => None,
+        SecondItems::OneAndCopy => second_item::added_text(text, 0).map(|text| (Case::SecondItem, text)),
+        SecondItems::Several => Some((
+            Case::CloseItems,
+            Timing::TOGETHER.applied(&source.outline, &Horizon::default()),
+        )),
+    };
+    let trial = trial.filter(|(_, changed)| changed != text);
+    Vec::from_iter(trial.map(|(case, text)| source.enlarged(case, text)))
+}
+
+/// For each select without `order by` whose table had several rows.
+fn row_orders(source: &TrialSource<'_>) -> Vec<Trial> {
+    if !source.promises_order() {
+        return Vec::new();
+    }
+    let (mut lines, mut trials) = (BTreeSet::new(), Vec::new());
+    for (_, line, request) in source.scenario.program.services.iter().flat_map(Service::requests) {
+        if let Some((database, Statement::Select(select))) = request.sql()
+            && let Some(block) = source.statement(line)
+            && lines.insert(line)
+        {
+            let written = WrittenSelect {
+                database,
+                select,
+                words: &block.words,
+                trace: source.trace,
+            };
+            let texts = written.in_other_orders(&source.outline);
+            trials.extend(
+                texts
+                    .into_iter()
+                    .map(|text| Trial::new(Case::RowOrder(line), text, Some(line))),
+            );
+        }
+    }
+    trials
+}
+
+/// For a queue that promises no order.
+fn message_order(source: &TrialSource<'_>) -> Vec<Trial> {
+    let filters = FaultFilter::by_name_in(&source.scenario.program).into_iter();
+    let filters = filters.filter(|filter| filter.kind == FaultKind::Reorder && source.promises_order());
+    let trial = |filter| Trial {
+        filter,
+        ..Trial::new(Case::MessageOrder, source.outline.text.to_owned(), None)
+    };
+    filters.map(trial).collect()
+}
+
+/// For keys that may share a partition by chance, and for partitions that come in the order of their messages by chance.
+fn other_partitions(source: &TrialSource<'_>) -> Vec<Trial> {
+    let program = &source.scenario.program;
+    let trials = |(queue, number): (&QueueSchema, u16)| {
+        let mut members = source.outline.declared("broker").flat_map(|broker| &broker.children);
+        let block = members.find(|block| *block.name() == *queue.name)?;
+        let count = block.words.behind("partitions")?.first()?;
+        let WordKind::Int(partitions @ 2..) = count.kind else {
+            return None;
+        };
+        let messages = source.trace.last.facts(Relation::Queue(number));
+        let key = |fact: &Fact| fact.row.get("key").filter(|key| **key != Value::Null).cloned();
+        let keys = messages.iter().map(key).inserted::<BTreeSet<_>>();
+        let text = |partitions: i64| source.outline.spliced(vec![(count.span(), partitions.to_string())]);
+        let more = [1, 2].map(|more| (Case::Partitions(queue.name.clone()), text(partitions + more)));
+        let apart = [(Case::PartitionOrder(queue.name.clone()), text(MANY_PARTITIONS))];
+        let trials = more.into_iter().filter(|_| source.promises_order()).chain(apart);
+        let is_spread = keys.len() > 1 || keys.contains(&None) && messages.len() > 1;
+        is_spread.then(|| Vec::from_iter(trials.map(|(case, text)| Trial::new(case, text, Some(block.line)))))
+    };
+    program.queues.iter().zip(0..).filter_map(trials).flatten().collect()
+}
+
+/// For calls that are still under way when the work of their process is taken up again.
+fn crash_during_call(source: &TrialSource<'_>) -> Vec<Trial> {
+    let program = &source.scenario.program;
+    let outlasts = |(took, id, request, _): (Millis, StepId, &Request, _)| {
+        let is_alone = program.service_of(id.instance)?.instances == 1;
+        let is_call = matches!(request, Request::CallService { .. } | Request::CallOutside { .. });
+        let step = program
+            .step_name(id)
+            .filter(|_| is_call && took >= if is_alone { RESTART_DEFAULT } else { TAKEOVER })?;
+        Some(FaultLocation::Point(Point {
+            side: Side::During,
+            step,
+        }))
+    };
+    let among: BTreeSet<FaultLocation> = source.steps().filter_map(outlasts).inserted();
+    let filter = FaultFilter::named("crash-during").filter(|_| !among.is_empty());
+    Vec::from_iter(filter.map(|filter| Trial {
+        filter,
+        among: Some(Rc::new(among)),
+        ..Trial::new(Case::CrashDuringCall, source.outline.text.to_owned(), None)
+    }))
+}
+
+/// For a broker that has the name of a product, and not its rules.
+fn named_products(source: &TrialSource<'_>) -> Vec<Trial> {
+    let trial = |broker: &Block<'_>| {
+        let name = broker.name().to_lowercase().replace('_', "-");
+        // Only JetStream has acknowledgements, and its users call it NATS too.
+        let mut lines = source.outline.declared("service").flat_map(Block::descendants);
+        let is_jetstream = name == "nats" && lines.any(|line| line.words.request().begins("ack"));
+        let named = product::find(if is_jetstream { "jetstream" } else { &name });
+        let named = named.or_else(|| product::mentioned_in(&name))?;
+        // `sqs` with `grouped` is the FIFO queue of that family.
+        let family = product::all().iter().filter(|own| own.name.starts_with(named.name));
+        let texts = [named].into_iter().chain(family).filter_map(|own| {
+            let text = edit::set_product(source.outline.text, broker.name(), Some(own.name))?;
+            Some((parse_if_valid(&text)?.notes.len(), own.name, text))
+        });
+        let (_, product, text) = texts.min_by_key(|(unsupported, ..)| *unsupported)?;
+        let case = Case::Product {
+            broker: broker.name().into(),
+            product,
+        };
+        Some(Trial::new(case, text, Some(broker.line)))
+    };
+    let brokers = source.outline.declared("broker");
+    brokers
+        .filter(|broker| !broker.words.has("like"))
+        .filter_map(trial)
+        .collect()
+}
+
+/// For a design that compares times, or in which something expires.
+fn long_restart(source: &TrialSource<'_>) -> Vec<Trial> {
+    let program = &source.scenario.program;
+    let windows = program.queues.iter().flat_map(|queue| match queue.rules.dedupe {
+        Some(Dedupe::Within(window)) => [queue.rules.expires, Some(window)],
+        _ => [queue.rules.expires, None],
+    });
+    let windows = Vec::from_iter(windows.flatten());
+    let expires = windows.iter().any(|time| *time <= LONG_RESTART + source.trace.ended_at);
+    let compares = program.services.iter().any(Service::reads_clock) && ValueFlow::of(program).compares_times();
+
+    let usual = (expires || compares).then_some(LONG_RESTART);
+    // Some restart outlasts any window for deduplication, and the result names that window as an assumption.
+    let retentions = Vec::from_iter(program.queues.iter().filter_map(|queue| queue.rules.expires));
+    let longer = (compares || !retentions.is_empty())
+        .then(|| outlasting_restart(source, retentions, compares))
+        .flatten();
+    let trial = |restart| {
+        let text = Timing::LONGER.applied(&source.outline, &Horizon::of(source.outline.text, restart, 0));
+        source.enlarged(Case::LongRestart(restart), text)
+    };
+    usual.into_iter().chain(longer).map(trial).collect()
+}
+
+/// A restart that outlasts the longest age of the text and the poll that looks at it, unless the usual one does.
+fn outlasting_restart(source: &TrialSource<'_>, mut ages: Vec<Millis>, compares: bool) -> Option<Millis> {
+    let timers = timers_of(source.outline.text);
+    ages.extend(timers.ages.iter().filter(|_| compares));
+    let age = ages.into_iter().filter(|age| timers.is_awaited(*age)).max()?;
+    let periods = source.scenario.program.blocks().filter_map(|(kind, _)| match kind {
+        TriggerKind::Every(period) if timers.is_awaited(*period) => Some(*period),
+        _ => None,
+    });
+    let needed = age + periods.max().unwrap_or(0);
+    (needed >= LONG_RESTART).then(|| (needed / LONG_RESTART + 1) * LONG_RESTART)
+}

@@ -1,0 +1,367 @@
+//! A doubt: one sentence on why a design may be wrong although it keeps its promises at every crash point.
+//!
+//! A doubt is never a guess. It has a run that shows it, or the line that it is about. It changes no verdict.
+
+use super::comparison::{Change, Difference};
+use super::copy_source::CopySource;
+use super::doubt_kind::DoubtKind;
+use crate::base::texts::{self, Language};
+use crate::base::translated::Translated;
+use crate::base::value::{Millis, Name, Value};
+use crate::judge::describe;
+use crate::judge::verdict::label::quoted;
+use crate::judge::verdict::{self, Finding, FindingDetails, Verdict};
+use crate::language::edit;
+use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{Fault, FindingKind, Point, Program, Relation, Scenario, Side};
+
+/// The restart of a deployment that hangs.
+pub(super) const LONG_RESTART: i64 = 600_000;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Doubt {
+    pub kind: DoubtKind,
+    /// The relations, columns, promise or name that it is about. With the kind it identifies a doubt whose lines have moved.
+    pub subject: String,
+    pub line: u32,
+    /// The fault that was added for its run.
+    pub fault: Option<Fault>,
+    /// The text of its run. `None` if it is only about a line.
+    pub text: Option<String>,
+    /// Empty unless it is about a difference. Its subject is then the list of their places.
+    pub differences: Vec<Difference>,
+    /// The way in which its run breaks a promise, if it is about that.
+    pub(super) breach: Option<FindingKind>,
+    sentence: Translated,
+    /// The conditions of a run with a slow step that shows this harm.
+    race: Option<Translated>,
+}
+
+/// The way in which the text of a run differs from that of the design, apart from its crash.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Case {
+    AsWritten,
+    Timing,
+    SecondItem,
+    CloseItems,
+    LongRestart(Millis),
+    CrashDuringCall,
+    /// With the line of the select.
+    RowOrder(u32),
+    MessageOrder,
+    Partitions(Name),
+    /// No text can state this order, so its doubt has a line and no run.
+    PartitionOrder(Name),
+    Product {
+        broker: Name,
+        product: &'static str,
+    },
+    WithoutFaults,
+    /// With the process that passes the slow one.
+    SlowStep {
+        passer: String,
+        inputs: Inputs,
+    },
+    SecondCopy(CopySource),
+    Refusal,
+    LostReply,
+    LostRequest,
+}
+
+/// The inputs of the text in which a step is slow.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Inputs {
+    AsWritten,
+    WithSecondItem,
+    /// One comes next to the pass of a poller.
+    Moved,
+}
+
+/// The harm that a run shows.
+pub(super) enum Harm<'a> {
+    Breach(&'a Finding),
+    /// Never empty.
+    Differences(&'a [Difference]),
+    /// The run repeats itself for ever.
+    Endless,
+}
+
+impl Doubt {
+    pub(super) fn at_line(
+        kind: DoubtKind,
+        line: u32,
+        subject: &str,
+        sentence: impl FnMut(Language) -> String,
+    ) -> Doubt {
+        Doubt {
+            kind,
+            subject: subject.to_owned(),
+            line,
+            fault: None,
+            text: None,
+            race: None,
+            breach: None,
+            differences: Vec::new(),
+            sentence: Translated::new(sentence),
+        }
+    }
+
+    /// `text` and `scenario` are those of the case; `line` is one of the design. `holds`: false if its promises say too little.
+    pub(super) fn of_run(
+        (case, text, scenario): (&Case, &str, &Scenario),
+        fault: Option<&Fault>,
+        harm: &Harm<'_>,
+        (line, holds): (u32, bool),
+    ) -> Doubt {
+        let program = &scenario.program;
+        let condition = |language| {
+            let conditions = [
+                case.clause(language),
+                fault.and_then(|fault| fault_clause(fault, case, program, language)),
+            ];
+            match conditions {
+                [Some(one), Some(other)] => texts::doubt_both(language, &one, &other),
+                [one, other] => one.or(other).unwrap_or_default(),
+            }
+        };
+        let sentence = |language| {
+            let condition = condition(language);
+            let doubt = match holds {
+                true => texts::doubt_run(language, &condition, &harm.clause(scenario, language)),
+                false => texts::doubt_without_promise(language, &condition, &harm.clause(scenario, language)),
+            };
+            match case {
+                Case::SecondCopy(source) => format!("{doubt} {}", source.sentence(language)),
+                _ => doubt,
+            }
+        };
+        Doubt {
+            kind: case.kind(),
+            breach: match harm {
+                Harm::Breach(finding) => Some(finding.kind),
+                Harm::Differences(_) | Harm::Endless => None,
+            },
+            race: matches!(case, Case::SlowStep { .. }).then(|| Translated::new(condition)),
+            subject: harm.subject(scenario),
+            line,
+            fault: fault.cloned(),
+            differences: match harm {
+                Harm::Differences(differences) => differences.to_vec(),
+                Harm::Breach(_) | Harm::Endless => Vec::new(),
+            },
+            text: (!matches!(case, Case::PartitionOrder(_))).then(|| edit::with_only_crash(text, fault)),
+            sentence: Translated::new(sentence),
+        }
+    }
+
+    /// True if its run has no crash: it comes from a slow step, a second copy or a request that fails.
+    pub fn is_without_crash(&self) -> bool {
+        let is_race = matches!(self.fault, Some(Fault::Delay(..) | Fault::DeliverAgain(_)));
+        is_race || self.fault.as_ref().is_some_and(fails_request)
+    }
+
+    /// True if a slow step is enough to break a promise.
+    pub fn breaks_promise_by_race(&self) -> bool {
+        self.race.is_some() && self.differences.is_empty()
+    }
+
+    /// Says that a race does the same harm. The crash of this doubt then only brings the two passes together.
+    pub(super) fn add_race(&mut self, other: &Doubt) {
+        let (None, Some(race)) = (&self.race, &other.race) else {
+            return;
+        };
+        self.sentence =
+            Translated::new(|language| texts::doubt_also_race(language, &race.get(language), &self.sentence(language)));
+        self.race = Some(race.clone());
+    }
+
+    /// True if both have one kind and subject, and both or neither break a promise.
+    pub(super) fn repeats(&self, other: &Doubt) -> bool {
+        self.kind == other.kind && self.subject == other.subject && self.breach.is_some() == other.breach.is_some()
+    }
+
+    /// True if these doubts show the same kind of harm at each of its places. A table stands for its columns.
+    pub(super) fn is_covered_by(&self, others: &[Doubt]) -> bool {
+        let is_within = |part: &str, whole: &str| {
+            part.strip_prefix(whole)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+        };
+        self.subject.split(", ").all(|place| {
+            let alike = others.iter().filter(|other| other.breach == self.breach);
+            let mut known = alike.flat_map(|other| other.subject.split(", "));
+            known.any(|known| is_within(place, known) || is_within(known, place))
+        })
+    }
+
+    pub fn sentence(&self, language: Language) -> &str {
+        self.sentence.get(language)
+    }
+}
+
+impl Case {
+    fn kind(&self) -> DoubtKind {
+        match self {
+            Case::AsWritten => DoubtKind::Difference,
+            Case::Timing => DoubtKind::Timing,
+            Case::SecondItem | Case::CloseItems => DoubtKind::SecondItem,
+            Case::LongRestart(_) => DoubtKind::LongRestart,
+            Case::SlowStep { .. } => DoubtKind::SlowStep,
+            Case::SecondCopy(_) => DoubtKind::SecondCopy,
+            Case::Refusal => DoubtKind::Refusal,
+            Case::LostReply => DoubtKind::LostReply,
+            Case::LostRequest => DoubtKind::LostRequest,
+            Case::CrashDuringCall => DoubtKind::CrashDuringCall,
+            Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) | Case::PartitionOrder(_) => DoubtKind::Order,
+            Case::Product { .. } => DoubtKind::Product,
+            Case::WithoutFaults => DoubtKind::WithoutFaults,
+        }
+    }
+
+    fn clause(&self, language: Language) -> Option<String> {
+        Some(match self {
+            Case::AsWritten
+            | Case::LongRestart(_)
+            | Case::CrashDuringCall
+            | Case::SecondCopy(_)
+            | Case::Refusal
+            | Case::LostReply
+            | Case::LostRequest => {
+                return None;
+            }
+            Case::SlowStep { inputs, .. } => match inputs {
+                Inputs::AsWritten => return None,
+                Inputs::WithSecondItem => texts::doubt_if_second_item(language).to_owned(),
+                Inputs::Moved => texts::doubt_if_moved_input(language).to_owned(),
+            },
+            Case::Timing => texts::doubt_if_timing(language).to_owned(),
+            Case::SecondItem => texts::doubt_if_second_item(language).to_owned(),
+            Case::CloseItems => texts::doubt_if_close_items(language).to_owned(),
+            Case::RowOrder(line) => texts::doubt_if_row_order(language, line),
+            Case::MessageOrder => texts::doubt_if_message_order(language).to_owned(),
+            Case::Partitions(queue) => texts::doubt_if_partitions(language, queue),
+            Case::PartitionOrder(queue) => texts::doubt_if_partition_order(language, queue),
+            Case::Product { broker, product } => texts::doubt_if_product(language, broker, product),
+            Case::WithoutFaults => texts::doubt_if_without_faults(language).to_owned(),
+        })
+    }
+}
+
+fn fault_clause(fault: &Fault, case: &Case, program: &Program, language: Language) -> Option<String> {
+    let location = fault.location();
+    let step = location.step()?;
+    let who = program.instance_name(program.instance(&step.service, step.instance)?);
+    let place = |side| {
+        describe::place_in(
+            program,
+            &Point {
+                side,
+                step: step.clone(),
+            },
+            language,
+        )
+    };
+    Some(match (fault, case) {
+        (Fault::Crash(point, _), Case::LongRestart(time)) => {
+            texts::doubt_if_long_crash(language, &place(point.side), &texts::duration(*time, language), &who)
+        }
+        (Fault::Crash(point, _), _) => texts::doubt_if_crash(language, &place(point.side), &who),
+        (Fault::Delay(_, time), Case::SlowStep { passer, .. }) => {
+            let passer = if *passer == who {
+                texts::doubt_other_pass(language)
+            } else {
+                passer
+            };
+            texts::doubt_if_slow(
+                language,
+                &passer,
+                &place(Side::Before),
+                &texts::duration(*time, language),
+                &who,
+            )
+        }
+        (Fault::DeliverAgain(_), _) => texts::doubt_if_second_copy(language, &who),
+        (Fault::Refuse(_), _) => texts::doubt_if_refusal(language, &place(Side::During), &who),
+        (Fault::LoseReply(_), _) => texts::doubt_if_lost_reply(language, &place(Side::During), &who),
+        (Fault::LoseRequest(_), _) => texts::doubt_if_lost_request(language, &place(Side::During), &who),
+        (Fault::Down(..), _) => texts::doubt_if_unreachable(language, &place(Side::During), &who),
+        _ => return None,
+    })
+}
+
+/// True for a fault that gives the sender of a request an error.
+pub(super) fn fails_request(fault: &Fault) -> bool {
+    matches!(
+        fault,
+        Fault::LoseReply(_) | Fault::LoseRequest(_) | Fault::Refuse(_) | Fault::Down(..)
+    )
+}
+
+impl Harm<'_> {
+    /// Of a breach, the relation of the effects. Of differences all places, so that a baseline does not hide a further one.
+    fn subject(&self, scenario: &Scenario) -> String {
+        let program = &scenario.program;
+        let place = |Difference { relation, change }: &Difference| match change {
+            Change::Count { .. } => program.relation_name(*relation),
+            Change::Value { usual, column, .. } => {
+                format!("{}.{}", program.relation_name(*relation), usual.names()[*column])
+            }
+        };
+        match self {
+            Harm::Endless => String::new(),
+            Harm::Differences(differences) => Vec::from_iter(differences.iter().map(place)).join(", "),
+            Harm::Breach(finding) => {
+                let effects = scenario.promises[finding.promise].relations().pop();
+                program.relation_name(effects.unwrap_or(finding.subject.relation).source())
+            }
+        }
+    }
+
+    /// Names two differences at most. The run shows the others.
+    fn clause(&self, scenario: &Scenario, language: Language) -> String {
+        let program = &scenario.program;
+        match self {
+            Harm::Breach(finding) if let FindingDetails::Size { found, allowed } = &finding.details => {
+                let place = describe::relation(program, finding.subject.relation, language);
+                texts::doubt_exceeded_limit(language, allowed, found, &place)
+            }
+            Harm::Breach(finding) if finding.subject.row.is_none() => {
+                let place = describe::relation(program, finding.subject.relation, language);
+                texts::doubt_broken_promise(language, &place, &Verdict::Broken(finding.kind).word(language))
+            }
+            Harm::Breach(finding) => {
+                let item = verdict::item_name(&finding.subject, scenario, language);
+                texts::doubt_breach(language, &item, &Verdict::Broken(finding.kind).word(language))
+            }
+            Harm::Endless => texts::doubt_endless(language).to_owned(),
+            Harm::Differences(differences) => {
+                let clauses = differences.iter().take(2).map(|own| difference(own, program, language));
+                clauses
+                    .reduce(|one, other| texts::doubt_both(language, &one, &other))
+                    .unwrap_or_default()
+            }
+        }
+    }
+}
+
+fn difference(Difference { relation, change }: &Difference, program: &Program, language: Language) -> String {
+    let place = &describe::relation(program, *relation, language);
+    // Of a queue with a receiver, only the messages that are left are compared.
+    let is_read = TriggerBlock::all(program).any(|block| block.inputs(program).contains(relation));
+    match (change, relation) {
+        (Change::Count { usual, found }, _) if usual == found => texts::doubt_other_entries(language, place),
+        (Change::Count { usual, found }, Relation::Outside(_)) => texts::doubt_calls(language, found, place, usual),
+        (Change::Count { usual, found }, Relation::Queue(_)) if is_read => {
+            texts::doubt_messages_left(language, found, place, usual)
+        }
+        (Change::Count { usual, found }, Relation::Queue(_)) => texts::doubt_messages(language, found, place, usual),
+        (Change::Count { usual, found }, _) => texts::doubt_rows(language, found, place, usual),
+        (Change::Value { usual, found, column }, _) => {
+            let shown = |value: &Value| match value {
+                Value::Time(time) => texts::time_of_run(*time, language),
+                value => quoted(value),
+            };
+            let [old, new] = [usual, found].map(|row| shown(&row.values()[*column]));
+            texts::doubt_value(language, &usual.names()[*column], &new, place, &old)
+        }
+    }
+}

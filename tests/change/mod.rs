@@ -1,0 +1,8 @@
+//! Offers, switches, bounds and suggested promises.
+
+mod bound;
+pub(crate) mod offers;
+mod public_reports;
+mod suggested_keys;
+mod suggestions;
+mod switches;
