@@ -98,7 +98,7 @@ impl DatabaseSchema {
 
 impl TableSchema {
     /// Makes it equal to the same declaration in other lines.
-    pub(crate) fn forget_lines(&mut self) {
+    pub fn forget_lines(&mut self) {
         self.columns.iter_mut().for_each(|column| column.line = 0);
     }
 

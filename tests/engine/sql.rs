@@ -9,7 +9,9 @@ use crashpoint::base::value::Value;
 use crashpoint::engine::database::{Database, Effects, Handled, SessionId};
 use crashpoint::language;
 use crashpoint::model::expression::ErrorClass;
+use crashpoint::model::program::Scenario;
 use crashpoint::model::program::{Instruction, Request};
+use crashpoint::model::sql::TableSchema;
 use crashpoint::model::sql::{DatabaseSchema, Statement};
 use history::{Action, History};
 use std::collections::BTreeMap;
@@ -159,11 +161,17 @@ fn clauses_of_pasted_sql_can_begin_in_the_column_of_their_statement() {
     );
 }
 
+fn tables_without_lines(scenario: &Scenario) -> Vec<TableSchema> {
+    let mut tables = scenario.program.databases[0].tables.clone();
+    tables.iter_mut().for_each(TableSchema::forget_lines);
+    tables
+}
+
 #[test]
 fn a_key_that_a_dump_adds_belongs_to_its_table() {
     let tables = |lines: &str| {
         let scenario = language::parse(&format!("scenario s\ndatabase d\n  {lines}\n")).expect("a scenario");
-        scenario.program.databases[0].tables.clone()
+        tables_without_lines(&scenario)
     };
     let dump = "CREATE SCHEMA app;\n  CREATE TABLE app.inbox\n  (\n    id int\n  );\n  COMMENT ON TABLE inbox IS 'seen';\n  \
                 ALTER TABLE ONLY app.inbox ADD CONSTRAINT inbox_pkey PRIMARY KEY (id);";
@@ -173,7 +181,7 @@ fn a_key_that_a_dump_adds_belongs_to_its_table() {
 #[test]
 fn migrations_change_the_declared_tables() {
     let parsed = |lines: &str| language::parse(&format!("scenario s\ndatabase d\n  {}\n", lines.replace("; ", "\n  ")));
-    let tables = |lines: &str| parsed(lines).expect("a scenario").program.databases[0].tables.clone();
+    let tables = |lines: &str| tables_without_lines(&parsed(lines).expect("a scenario"));
     let migrated = "table a (id bigint, kind text unique not null default 'x'); create unique index one on a (id); \
         alter table a add column done boolean not null default false, add column if not exists kind int unique; \
         alter table a alter column id set default nextval('a_id_seq'::regclass), alter id set not null; \

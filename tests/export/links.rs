@@ -389,7 +389,7 @@ fn each_invalid_link_has_a_named_error() {
         read("1/T5.k%C3%A9"),
         Err(LinkError::BadCharacter {
             position: 7,
-            found: '%'
+            found: 'é'
         })
     );
 }

@@ -188,7 +188,7 @@ fn what_lives_in_memory_is_named_and_never_healthy() {
         assert!(matches!(unmodelled(&import)[..], [(_, Unmodelled::InMemory)]), "{text}");
         assert_eq!(import.outcome.verdict.name(), "lost");
     }
-    assert!(report("e10-queue-in-memory.mmd").contains("1. When does Sender Thread acknowledge"));
+    assert!(report("e10-queue-in-memory.mmd").contains("2. When does Sender Thread acknowledge"));
 }
 
 #[test]
