@@ -1,7 +1,7 @@
 //! Plays a SQL history on the engine's database.
 //!
 //! When a commit wakes several statements, PostgreSQL runs them concurrently and their order is undefined. The engine
-//! plays every order, so a history can have several outcomes.
+//! plays every order, so a history can have several outcomes. The same can hold for deadlock checks; see [`CheckOrder`].
 
 use super::history::{Action, History, Pace, Session, Step};
 use super::transcript::{Answer, Cells, OTHER, Record, Transcript};
@@ -84,11 +84,11 @@ impl Compiled {
     }
 
     /// Returns the transcripts of all orders of woken statements, first that of the engine's own order.
-    pub fn play(&self, history: &History) -> Vec<Transcript> {
+    pub fn play(&self, history: &History, check_order: CheckOrder) -> Vec<Transcript> {
         let mut outcomes = Vec::new();
         let mut prefix: Vec<usize> = Vec::new();
         loop {
-            let mut player = Player::new(self, &prefix);
+            let mut player = Player::new(self, check_order, &prefix);
             player.run(history);
             let choices = player.choices.clone();
             outcomes.push(player.transcript);
@@ -103,6 +103,15 @@ impl Compiled {
             }
         }
     }
+}
+
+/// The order in which waiting statements run their deadlock checks. The first one in a cycle is its victim.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum CheckOrder {
+    /// The order in which their timers end.
+    OfWaits,
+    /// Each check runs in its own server process. If timers end within milliseconds, the operating system chooses.
+    Any,
 }
 
 /// A statement that waits for a lock.
@@ -125,6 +134,7 @@ struct Player<'a> {
     last_id: SessionId,
     /// In the order in which they began to wait.
     waiters: Vec<Waiter>,
+    check_order: CheckOrder,
     ticks: u32,
     prefix: &'a [usize],
     /// Index of the statement that was resumed first, and number of candidates.
@@ -133,7 +143,7 @@ struct Player<'a> {
 }
 
 impl<'a> Player<'a> {
-    fn new(compiled: &'a Compiled, prefix: &'a [usize]) -> Player<'a> {
+    fn new(compiled: &'a Compiled, check_order: CheckOrder, prefix: &'a [usize]) -> Player<'a> {
         let database =
             Database::new(&compiled.schema).unwrap_or_else(|failure| panic!("initial rows: {}", failure.detail));
         Player {
@@ -142,6 +152,7 @@ impl<'a> Player<'a> {
             ids: BTreeMap::new(),
             last_id: 0,
             waiters: Vec::new(),
+            check_order,
             ticks: 0,
             prefix,
             choices: Vec::new(),
@@ -268,17 +279,20 @@ impl<'a> Player<'a> {
         chosen
     }
 
-    /// Runs the deadlock checks in the order in which the waits began. At pace `Fast`, `deadlock_timeout` passes only
-    /// if there is a deadlock, and then for all waiters.
+    /// At pace `Fast`, `deadlock_timeout` passes only if there is a deadlock, and then for all waiters.
     fn check_deadlocks(&mut self, pace: Pace, record: &mut Record) {
         let mut timeout_passes = pace == Pace::Slow;
-        while let Some((position, effects)) = self.victim() {
+        while self.has_unchecked_deadlock() {
             timeout_passes = true;
-            // Statements that began to wait earlier have already run their check.
-            self.waiters
-                .iter_mut()
-                .take(position)
-                .for_each(|waiter| waiter.checked = true);
+            let unchecked = Vec::from_iter((0..self.waiters.len()).filter(|position| !self.waiters[*position].checked));
+            let position = match self.check_order {
+                CheckOrder::OfWaits => unchecked[0],
+                CheckOrder::Any => unchecked[self.choose(unchecked.len())],
+            };
+            let Some(effects) = self.database.deadlock(self.waiters[position].id) else {
+                self.waiters[position].checked = true;
+                continue;
+            };
             let waiter = self.waiters.remove(position);
             let woken = self.record_effects(waiter, effects, record);
             self.resume(woken, record);
@@ -288,15 +302,10 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// The first waiter without a deadlock check that is part of a cycle.
-    fn victim(&mut self) -> Option<(usize, Effects)> {
-        let looking = self.waiters.iter().enumerate().filter(|(_, waiter)| !waiter.checked);
-        for (position, id) in looking.map(|(position, waiter)| (position, waiter.id)) {
-            if let Some(effects) = self.database.deadlock(id) {
-                return Some((position, effects));
-            }
-        }
-        None
+    /// True if a waiter without a deadlock check is part of a cycle.
+    fn has_unchecked_deadlock(&self) -> bool {
+        let mut unchecked = self.waiters.iter().filter(|waiter| !waiter.checked);
+        unchecked.any(|waiter| self.database.clone().deadlock(waiter.id).is_some())
     }
 }
 
@@ -370,7 +379,7 @@ pub fn replays<'t>(
         expected.push(None);
     }
     let compiled = Compiled::new(&serial)?;
-    let Some(transcript) = compiled.play(&serial).into_iter().next() else {
+    let Some(transcript) = compiled.play(&serial, CheckOrder::OfWaits).into_iter().next() else {
         return Ok(false);
     };
     // A failed statement was rolled back, so it may succeed here.

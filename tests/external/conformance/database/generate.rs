@@ -2,7 +2,7 @@
 //!
 //! Each step is chosen for a session that does not wait. The same seed and isolation level give the same history.
 
-use super::engine::Compiled;
+use super::engine::{CheckOrder, Compiled};
 use super::history::{Action, History, Pace, Session, Step};
 use super::transcript::{Answer, Transcript};
 use crate::random::Random;
@@ -97,7 +97,7 @@ pub fn history(seed: u64, levels: Levels) -> Result<History, String> {
             action,
             expected: None,
         });
-        let outcomes = Compiled::new(&history)?.play(&history);
+        let outcomes = Compiled::new(&history)?.play(&history, CheckOrder::OfWaits);
         played = outcomes.into_iter().next().unwrap_or_default();
         for (session, answer) in played
             .records

@@ -7,6 +7,7 @@
 //! step wakes. Rows without `order by` are sorted, and PostgreSQL is told to use an index where it can, because its choice for a
 //! small table depends on statistics.
 
+mod deadlock_checks;
 mod engine;
 mod generate;
 mod history;
@@ -19,7 +20,7 @@ use crate::options::Options;
 use crate::report;
 use crate::servers::Postgres;
 use crate::summary::{Case, Summary, Verdict, today};
-pub use engine::Compiled;
+pub use engine::{CheckOrder, Compiled};
 use generate::Levels;
 pub use history::{History, Pace, Session, Step};
 pub use postgres::{Plans, PlayError, PostgresPlayer};
@@ -184,7 +185,7 @@ impl<'s> Harness<'s> {
     /// Engine and PostgreSQL must agree, and must match the expected results of the case.
     async fn compare_written_out(&mut self, history: &History) -> Result<Verdict, PlayError> {
         let compiled = Compiled::new(history)?;
-        let predicted = compiled.play(history);
+        let predicted = compiled.play(history, CheckOrder::OfWaits);
         let unexpected = predicted.first().and_then(|transcript| transcript.unexpected(history));
         match unexpected {
             Some(unexpected) => {
@@ -198,7 +199,7 @@ impl<'s> Harness<'s> {
 
     async fn compare_generated(&mut self, history: &History, levels: Levels) -> Result<Verdict, PlayError> {
         let compiled = Compiled::new(history)?;
-        let predicted = compiled.play(history);
+        let predicted = compiled.play(history, CheckOrder::Any);
         if levels == Levels::Serializable {
             // Both have the same transcripts if they agree.
             for transcript in &predicted {

@@ -4,6 +4,7 @@
 //! `pg_blocking_pids` reports the waits, over a separate connection. PostgreSQL grants a lock before it answers the
 //! statement that released it, so a woken statement is never reported as waiting.
 
+use super::deadlock_checks::DeadlockChecks;
 use super::engine::{Compiled, sort_unless_ordered};
 use super::history::{Action, History, Pace, Session};
 use super::transcript::{Answer, CODES, Cells, OTHER, Record, Transcript};
@@ -21,10 +22,8 @@ pub type PlayError = Box<dyn std::error::Error>;
 /// Longest time until all statements are answered or wait.
 const WAIT_MAX: Duration = Duration::from_secs(20);
 
-/// `deadlock_timeout` at pace `Slow`, and the time after which the deadlock checks are done.
+/// `deadlock_timeout` at pace `Slow`.
 const SLOW_TIMEOUT: Duration = Duration::from_millis(2);
-const CHECKED_AFTER: Duration = Duration::from_millis(25);
-
 /// `deadlock_timeout` at pace `Fast`; doubled if a step takes too long.
 const FAST_TIMEOUT: Duration = Duration::from_millis(150);
 /// The same for histories that name a victim: the gap between two checks then outlasts the delays of a busy machine.
@@ -40,6 +39,7 @@ pub struct PostgresPlayer<'s> {
     database: String,
     plans: Plans,
     monitor: Client,
+    checks: DeadlockChecks,
     sessions: BTreeMap<Session, Connection>,
     /// `deadlock_timeout` at pace `Fast`, longer than the steps of a history.
     fast_timeout: Duration,
@@ -91,6 +91,7 @@ impl<'s> PostgresPlayer<'s> {
             database: database.to_string(),
             plans,
             monitor,
+            checks: DeadlockChecks::follow(&server.log())?,
             sessions: BTreeMap::new(),
             fast_timeout: FAST_TIMEOUT,
             replies,
@@ -149,7 +150,10 @@ impl<'s> PostgresPlayer<'s> {
             Plans::Indexes => &["seqscan", "bitmapscan", "indexonlyscan"],
         };
         let off: String = scans.iter().map(|scan| format!("; set enable_{scan} = off")).collect();
-        format!("set deadlock_timeout = {}{off}", deadlock_timeout.as_millis())
+        format!(
+            "set log_lock_waits = on; set deadlock_timeout = {}{off}",
+            deadlock_timeout.as_millis()
+        )
     }
 
     /// Opens a connection if the session has none.
@@ -197,9 +201,16 @@ impl<'s> PostgresPlayer<'s> {
         Ok(Some(records))
     }
 
-    fn send(&self, session: Session, sql: &str, statement: &Statement, play: &mut PlayState) -> Result<(), PlayError> {
+    fn send(
+        &mut self,
+        session: Session,
+        sql: &str,
+        statement: &Statement,
+        play: &mut PlayState,
+    ) -> Result<(), PlayError> {
         let connection = self.sessions.get(&session).ok_or("no such session")?;
         let (client, reply, pid) = (connection.client.clone(), self.reply.clone(), connection.pid);
+        self.checks.forget(pid)?;
         let sql = sql.to_string();
         tokio::spawn(async move {
             // The reply is not needed after the end of the history.
@@ -258,22 +269,19 @@ impl<'s> PostgresPlayer<'s> {
                 tokio::time::sleep(Duration::from_millis(1)).await;
                 continue;
             }
-            // At pace `Slow`, or after a deadlock, all waiting statements run their deadlock check before the next
-            // step.
-            if !timeout_passes || checked {
-                play.running.values_mut().for_each(|running| running.checked |= checked);
-                if !checked {
-                    tokio::time::sleep(self.fast_timeout / GAP).await;
-                }
+            if !timeout_passes {
+                tokio::time::sleep(self.fast_timeout / GAP).await;
                 return Ok(true);
             }
-            let timeout = if pace == Pace::Fast {
-                self.fast_timeout + CHECKED_AFTER
-            } else {
-                CHECKED_AFTER
-            };
-            tokio::time::sleep(timeout).await;
-            checked = true;
+            // At pace `Slow`, or after a deadlock, all waiting statements run their deadlock check before the next
+            // step. A check can grant a lock, so one more look at the locks follows the last one.
+            let have_run = self.checks.have_run(waits.keys())?;
+            if checked && have_run {
+                play.running.values_mut().for_each(|running| running.checked = true);
+                return Ok(true);
+            }
+            checked = have_run;
+            tokio::time::sleep(Duration::from_millis(1)).await;
         }
         Err(format!("a step did not come to rest within {WAIT_MAX:?}").into())
     }

@@ -179,6 +179,15 @@ impl AdminSession {
         answer.is_ok_and(|row| row.get(0))
     }
 
+    /// True if this server process waits for itself, by way of others.
+    pub fn is_in_deadlock(&self, pid: i32) -> bool {
+        let query = "with recursive blockers (pid) as (select unnest(pg_blocking_pids($1)) \
+            union select unnest(pg_blocking_pids(pid)) from blockers) \
+            select exists (select from blockers where pid = $1)";
+        let answer = self.runtime.block_on(self.client.query_one(query, &[&pid]));
+        answer.is_ok_and(|row| row.get(0))
+    }
+
     /// True if this server process still exists.
     pub fn has_session(&self, pid: i32) -> bool {
         let query = "select exists (select from pg_stat_activity where pid = $1)";

@@ -8,7 +8,7 @@ mod parse;
 mod statements;
 mod translate;
 
-use crate::database::{Compiled, History, Plans, PlayError, PostgresPlayer, verdict_on};
+use crate::database::{CheckOrder, Compiled, History, Plans, PlayError, PostgresPlayer, verdict_on};
 use crate::options::Options;
 use crate::report;
 use crate::servers::{Postgres, Unavailable};
@@ -122,7 +122,7 @@ async fn compare_all(servers: &[Postgres], specs: &[PlayableSpec], trace: bool) 
 
 async fn compare(real: &mut PostgresPlayer<'_>, history: &History, trace: bool) -> Result<Verdict, PlayError> {
     let compiled = Compiled::new(history)?;
-    let predicted = compiled.play(history);
+    let predicted = compiled.play(history, CheckOrder::OfWaits);
     let real = match real.play(history, &compiled).await {
         Ok(transcript) => transcript,
         Err(error) => {

@@ -2,7 +2,7 @@
 
 use super::parse::{Spec, SpecSession};
 use super::statements::{Keys, statements};
-use crate::database::{Compiled, History, Pace, Session, Step};
+use crate::database::{CheckOrder, Compiled, History, Pace, Session, Step};
 
 /// Most interleavings of a spec that names no permutations.
 const INTERLEAVINGS_MAX: usize = 2_000;
@@ -77,7 +77,7 @@ fn history(name: String, spec: &Spec, steps: &[String]) -> Result<History, Strin
 /// Moves the rest of a step whose statement waits behind the step that ends the wait.
 fn postpone(history: &mut History, continued: Vec<usize>) -> Result<(), String> {
     for position in continued.into_iter().rev() {
-        let transcripts = Compiled::new(history)?.play(history);
+        let transcripts = Compiled::new(history)?.play(history, CheckOrder::OfWaits);
         let Some(transcript) = transcripts.first() else {
             continue;
         };

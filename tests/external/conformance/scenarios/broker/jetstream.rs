@@ -2,35 +2,35 @@
 //! queues use as source.
 //!
 //! Virtual time does not advance while the scheduler works, so leases must not expire by the server's clock: the
-//! consumer's ack wait is an hour. When a lease ends in virtual time, the ack wait is set to the age of that delivery
-//! until the server has redelivered it. Deduplication windows expire in the same way. A nack delay is a lease without a
+//! consumer's ack wait is an hour. A lease that ends in virtual time is ended by a `-NAK`. That puts the message into the
+//! redelivery queue that the server's timer would put it in, and the server answers when it is there. Nothing shows when
+//! the timer has run, and a short ack wait would end other leases on a busy machine. A nack delay is a lease without a
 //! consumer.
+//!
+//! A deduplication window ends by a short one, which is in force until the server has forgotten the id.
 
 use super::super::worker::{CONSUMER, PUBLICATION};
 use super::super::written::ServerDefaults;
-use super::{BrokerError, NEVER, StoredMessage, Timer, refuses_when_full, row_of};
+use super::{BrokerError, ExpiredId, NEVER, StoredMessage, refuses_when_full, row_of};
 use async_nats::jetstream::consumer::{AckPolicy, pull};
-use async_nats::jetstream::message::StreamMessage;
+use async_nats::jetstream::context::PublishErrorKind;
+use async_nats::jetstream::message::{PublishMessage, StreamMessage};
 use async_nats::jetstream::stream::{Config, DiscardPolicy, RetentionPolicy, Source, StorageType, Stream};
 use async_nats::jetstream::{self, AckKind, Context};
 use crashpoint::base::value::Millis;
 use crashpoint::model::program::{Dedupe, Destination, Program};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 use tokio::runtime::Handle;
 
 /// Shortest deduplication window of a stream.
 const DEDUPE_WINDOW_MIN: Duration = Duration::from_millis(100);
-/// Time after which the server has applied a new deduplication window.
-const WINDOW_APPLIED: Duration = Duration::from_millis(30);
 /// Header of a message copied from another stream.
 const STREAM_SOURCE: &str = "Nats-Stream-Source";
 const WAIT_MAX: Duration = Duration::from_secs(10);
-/// The server checks for expired deliveries 100 ms after a new ack wait; these are lower and upper bounds.
-const EXPIRY_CHECK_MIN: Duration = Duration::from_millis(90);
-const EXPIRY_CHECK_MAX: Duration = Duration::from_millis(250);
-/// Response time of a server that is not overloaded.
-const RESPONSE_TIME_MAX: Duration = Duration::from_millis(25);
+/// No stream of a cell has this many messages.
+const UNREACHED_SEQUENCE: u64 = 1 << 40;
 
 pub struct Jetstream {
     runtime: Handle,
@@ -45,18 +45,13 @@ pub struct Jetstream {
     last_read: Vec<u64>,
 }
 
-/// Waits until the server has checked for expired deliveries. An overloaded server answers slowly and checks late.
-async fn await_expiry_check(stream: &Stream) -> Result<(), BrokerError> {
-    let start = Instant::now();
-    while start.elapsed() < WAIT_MAX {
-        tokio::time::sleep(EXPIRY_CHECK_MAX).await;
-        let asked = Instant::now();
-        stream.consumer_info(CONSUMER).await?;
-        if asked.elapsed() < RESPONSE_TIME_MAX {
-            return Ok(());
-        }
-    }
-    Ok(())
+/// Reads a reply subject, `$JS.ACK.stream.consumer.deliveries.sequence.…`.
+fn stream_sequence(reply: &str) -> Result<u64, BrokerError> {
+    Ok(reply
+        .split('.')
+        .nth(5)
+        .ok_or("no reply subject of JetStream")?
+        .parse()?)
 }
 
 impl Jetstream {
@@ -174,7 +169,7 @@ impl Jetstream {
             ..Config::default()
         };
         let stream = self.context.create_stream(stream).await?;
-        stream.create_consumer(self.consumer(queue, NEVER)).await?;
+        stream.create_consumer(self.consumer(queue)).await?;
         Ok(stream)
     }
 
@@ -189,70 +184,81 @@ impl Jetstream {
         Ok(())
     }
 
-    fn consumer(&self, queue: u16, ack_wait: Duration) -> pull::Config {
+    fn consumer(&self, queue: u16) -> pull::Config {
         let schema = &self.program.queues[usize::from(queue)];
         pull::Config {
             durable_name: Some(CONSUMER.to_string()),
             ack_policy: AckPolicy::Explicit,
-            ack_wait,
+            ack_wait: NEVER,
             max_deliver: schema.rules.attempts.map_or(-1, i64::from),
             ..pull::Config::default()
         }
     }
 
-    /// Expires all leases and delays of at least this age.
-    pub fn expire_leases(&self, queue: u16, age: Duration) -> Result<(), BrokerError> {
-        let stream = &self.streams[usize::from(queue)];
-        self.runtime.block_on(async {
-            // All deliveries are older by this time when the server checks.
-            stream
-                .create_consumer(self.consumer(queue, age + EXPIRY_CHECK_MIN))
-                .await?;
-            await_expiry_check(stream).await?;
-            stream.create_consumer(self.consumer(queue, NEVER)).await?;
-            Ok(())
-        })
-    }
+    /// Ends the leases or delays of the deliveries `over`, in the order of the stream, as the server's timer does. A message stays with
+    /// its consumer if it also has one of the deliveries `running`. Both are reply subjects.
+    pub fn expire_leases(&self, over: &[String], running: &[String]) -> Result<(), BrokerError> {
+        let mut by_sequence = BTreeMap::new();
+        for reply in over {
+            by_sequence.insert(stream_sequence(reply)?, reply);
+        }
+        for reply in running {
+            by_sequence.remove(&stream_sequence(reply)?);
+        }
 
-    /// Response time of the server.
-    pub fn response_time(&self, queue: u16) -> Result<Duration, BrokerError> {
-        let (stream, asked) = (&self.streams[usize::from(queue)], Instant::now());
-        self.runtime.block_on(stream.consumer_info(CONSUMER))?;
-        Ok(asked.elapsed())
-    }
-
-    /// Restarts the lease or delay of a delivery.
-    pub fn restart_timer(&self, reply: &str, timer: Timer) -> Result<(), BrokerError> {
-        let kind = match timer {
-            Timer::Lease => AckKind::Progress,
-            Timer::Delay => AckKind::Nak(Some(NEVER)),
-        };
         let client = self.context.client();
-        let asked = client.request(reply.to_string(), kind.into());
-        self.runtime
-            .block_on(async { tokio::time::timeout(WAIT_MAX, asked).await })??;
+        for reply in by_sequence.into_values() {
+            let asked = client.request(reply.clone(), AckKind::Nak(None).into());
+            self.runtime
+                .block_on(async { tokio::time::timeout(WAIT_MAX, asked).await })??;
+        }
         Ok(())
     }
 
-    /// Forgets message ids that this destination accepted at least this long ago.
-    pub fn expire_ids(&self, to: Destination, age: Duration) -> Result<(), BrokerError> {
+    /// Makes a destination forget the ids that are at least as old as `expired`. False if it has also forgotten one of `kept`.
+    pub fn expire_ids(&self, to: Destination, expired: &ExpiredId<'_>, kept: &[&str]) -> Result<bool, BrokerError> {
         let stream = match to {
             Destination::Queue(queue) => self.streams.get(usize::from(queue)),
             Destination::Topic(topic) => self.topic(topic),
         };
-        let Some(stream) = stream else { return Ok(()) };
-        std::thread::sleep(DEDUPE_WINDOW_MIN.saturating_sub(age));
+        let Some(stream) = stream else { return Ok(true) };
+        let known = self.known_ids(stream, kept)?;
         let usual = stream.cached_info().config.clone();
         let short = Config {
-            duplicate_window: age.max(DEDUPE_WINDOW_MIN),
+            duplicate_window: expired.since.elapsed().max(DEDUPE_WINDOW_MIN),
             ..usual.clone()
         };
-        self.runtime.block_on(async {
-            self.context.update_stream(short).await?;
-            tokio::time::sleep(WINDOW_APPLIED).await;
-            self.context.update_stream(usual).await?;
-            Ok(())
-        })
+
+        self.runtime.block_on(self.context.update_stream(short))?;
+        let start = Instant::now();
+        while !self.known_ids(stream, &[expired.id])?.is_empty() {
+            if start.elapsed() > WAIT_MAX {
+                return Err("a message id outlives its window".into());
+            }
+            std::thread::sleep(Duration::from_millis(1));
+        }
+        self.runtime.block_on(self.context.update_stream(usual))?;
+        Ok(self.known_ids(stream, &known)? == known)
+    }
+
+    /// Asks by publishes that cannot be stored: the server looks for a duplicate before it checks the expected sequence.
+    fn known_ids<'i>(&self, stream: &Stream, ids: &[&'i str]) -> Result<Vec<&'i str>, BrokerError> {
+        let mut known = Vec::new();
+        for id in ids {
+            let probe = PublishMessage::build()
+                .message_id(id)
+                .expected_last_sequence(UNREACHED_SEQUENCE);
+            let sent = self
+                .context
+                .send_publish(stream.cached_info().config.name.clone(), probe);
+            match self.runtime.block_on(async { sent.await?.await }) {
+                Ok(answer) if answer.duplicate => known.push(*id),
+                Ok(_) => return Err("the server has stored a probe for a message id".into()),
+                Err(error) if error.kind() == PublishErrorKind::WrongLastSequence => {}
+                Err(error) => return Err(error.into()),
+            }
+        }
+        Ok(known)
     }
 
     fn topic(&self, topic: u16) -> Option<&Stream> {

@@ -14,7 +14,7 @@ use crashpoint::model::program::{Destination, Program};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 pub type BrokerError = Box<dyn std::error::Error + Send + Sync>;
 
@@ -29,11 +29,11 @@ pub struct StoredMessage {
 /// Longer than any cell: a lease or delay that never expires by the server's clock.
 pub const NEVER: Duration = Duration::from_secs(3_600);
 
-/// Timer of a delivery.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timer {
-    Lease,
-    Delay,
+/// A message id whose deduplication window is over.
+pub struct ExpiredId<'i> {
+    pub id: &'i str,
+    /// Real time at which it was accepted.
+    pub since: Instant,
 }
 
 /// Queues of one cell. All brokers of a scenario share one server; queue names are unique.
@@ -87,35 +87,19 @@ impl Queues {
         }
     }
 
-    /// Response time of the broker.
-    pub fn response_time(&self, queue: u16) -> Result<Duration, BrokerError> {
+    /// See [`Jetstream::expire_leases`].
+    pub fn expire_leases(&self, over: &[String], running: &[String]) -> Result<(), BrokerError> {
         match self {
-            Queues::Rabbit(_) | Queues::CoreNats(_) => Ok(Duration::ZERO),
-            Queues::Jetstream(jetstream) => jetstream.response_time(queue),
+            Queues::Rabbit(_) | Queues::CoreNats(_) => Ok(()),
+            Queues::Jetstream(jetstream) => jetstream.expire_leases(over, running),
         }
     }
 
-    /// Restarts the lease or delay of the delivery with this reply subject.
-    pub fn restart_timer(&self, reply: &str, timer: Timer) -> Result<(), BrokerError> {
+    /// See [`Jetstream::expire_ids`].
+    pub fn expire_ids(&self, to: Destination, expired: &ExpiredId<'_>, kept: &[&str]) -> Result<bool, BrokerError> {
         match self {
-            Queues::Rabbit(_) | Queues::CoreNats(_) => Ok(()),
-            Queues::Jetstream(jetstream) => jetstream.restart_timer(reply, timer),
-        }
-    }
-
-    /// Expires the leases and delays of deliveries of at least this age.
-    pub fn expire_leases(&self, queue: u16, age: Duration) -> Result<(), BrokerError> {
-        match self {
-            Queues::Rabbit(_) | Queues::CoreNats(_) => Ok(()),
-            Queues::Jetstream(jetstream) => jetstream.expire_leases(queue, age),
-        }
-    }
-
-    /// Forgets message ids that this destination accepted at least this long ago.
-    pub fn expire_ids(&self, to: Destination, age: Duration) -> Result<(), BrokerError> {
-        match self {
-            Queues::Rabbit(_) | Queues::CoreNats(_) => Ok(()),
-            Queues::Jetstream(jetstream) => jetstream.expire_ids(to, age),
+            Queues::Rabbit(_) | Queues::CoreNats(_) => Ok(true),
+            Queues::Jetstream(jetstream) => jetstream.expire_ids(to, expired, kept),
         }
     }
 

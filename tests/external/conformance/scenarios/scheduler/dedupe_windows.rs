@@ -3,7 +3,7 @@
 //! A server forgets ids by their age in real time. Before a publish whose id must be forgotten by now, the server is
 //! told to forget ids of at least that age.
 
-use super::super::broker::id_of;
+use super::super::broker::{ExpiredId, id_of};
 use super::super::protocol::decode;
 use super::{HarnessError, Scheduler};
 use crashpoint::base::value::{Millis, Row, Value};
@@ -19,6 +19,13 @@ const APART: Duration = Duration::from_millis(60);
 pub(super) struct Accepted {
     at: Millis,
     since: Instant,
+}
+
+fn too_close_in_age() -> HarnessError {
+    HarnessError {
+        what: "an expired and a valid message id are too close in age".to_string(),
+        too_close: true,
+    }
 }
 
 impl Scheduler<'_> {
@@ -49,18 +56,30 @@ impl Scheduler<'_> {
         let mut youngest: Option<Instant> = None;
         for queue in queues {
             if let Some(since) = self.expired_since(queue, &id)? {
-                let forgotten = self.queues.expire_ids(Destination::Queue(queue), since.elapsed());
-                forgotten.map_err(HarnessError::new)?;
+                self.forget(Destination::Queue(queue), &ExpiredId { id: &id, since })?;
                 self.ids
                     .retain(|(of, _), accepted| *of != queue || accepted.since > since);
                 youngest = youngest.max(Some(since));
             }
         }
         match (to, youngest) {
-            (Destination::Topic(_), Some(since)) => {
-                self.queues.expire_ids(to, since.elapsed()).map_err(HarnessError::new)
-            }
+            (Destination::Topic(_), Some(since)) => self.forget(to, &ExpiredId { id: &id, since }),
             _ => Ok(()),
+        }
+    }
+
+    /// Errors: the server has also forgotten an id whose window is not over.
+    fn forget(&self, to: Destination, expired: &ExpiredId<'_>) -> Result<(), HarnessError> {
+        let arrives = self.now + self.lead;
+        let mut kept = Vec::new();
+        for ((queue, id), accepted) in &self.ids {
+            if id != expired.id && self.window(*queue).is_some_and(|window| arrives < accepted.at + window) {
+                kept.push(id.as_str());
+            }
+        }
+        match self.queues.expire_ids(to, expired, &kept).map_err(HarnessError::new)? {
+            true => Ok(()),
+            false => Err(too_close_in_age()),
         }
     }
 
@@ -77,10 +96,7 @@ impl Scheduler<'_> {
             .iter()
             .any(|((of, _), accepted)| *of == queue && stays(accepted));
         match too_close {
-            true => Err(HarnessError {
-                what: "an expired and a valid message id are too close in age".to_string(),
-                too_close: true,
-            }),
+            true => Err(too_close_in_age()),
             false => Ok(Some(known.since)),
         }
     }

@@ -1,21 +1,10 @@
 //! Leases and nack delays of the brokers, in virtual time.
-//!
-//! A server ends leases by their age in real time. Before one expires, all others are renewed, so that they are clearly
-//! younger. The speed of the machine does not matter.
 
-use super::super::broker::Timer;
 use super::super::protocol::{Answer, Command, Event};
 use super::agenda::{AgendaEntry, LeaseRenewal};
 use super::{HarnessError, InFlightDelivery, Party, Scheduler, TRAVEL, TaskState};
 use crashpoint::base::value::Millis;
 use crashpoint::model::program::{Fault, Instruction, StaleHandle};
-use std::time::{Duration, Instant};
-
-/// Smallest difference in age between leases to expire and to keep: a fixed time and a multiple of the server's
-/// response time, because an overloaded server checks late.
-const APART: Duration = Duration::from_millis(400);
-const ANSWERS: u32 = 25;
-const APART_MAX: Duration = Duration::from_secs(4);
 
 impl Scheduler<'_> {
     /// Nack with delay: the message is redelivered after it.
@@ -24,7 +13,6 @@ impl Scheduler<'_> {
         if let Some(held) = self.in_flight.get_mut(&delivery) {
             held.lease_ends = Some(over);
             held.is_delayed = true;
-            held.since = Instant::now();
             let delivery = number;
             self.agenda.add(over, AgendaEntry::LeaseEnds { queue, delivery });
         }
@@ -45,7 +33,6 @@ impl Scheduler<'_> {
             };
         if let Some(held) = self.in_flight.get_mut(&present).filter(|held| !held.is_delayed) {
             held.lease_ends = Some(self.now + lease);
-            held.since = Instant::now();
         }
     }
 
@@ -69,35 +56,16 @@ impl Scheduler<'_> {
 
     /// Expires all leases and delays that are over at the broker.
     fn expire_leases(&mut self, queue: u16) -> Result<(), HarnessError> {
-        let now = self.now;
-        let of_queue = self.in_flight.iter_mut().filter(|((of, _), _)| *of == queue);
-        let timed = of_queue.map(|(_, held)| held).filter(|held| !held.ended);
-        let is_expired = |held: &&mut InFlightDelivery| held.lease_ends.is_some_and(|at| at <= now);
-        let (over, others): (Vec<&mut InFlightDelivery>, Vec<&mut InFlightDelivery>) = timed.partition(is_expired);
-        let Some(youngest) = over.iter().map(|held| held.since).max() else {
-            return Ok(());
-        };
-        for held in over {
-            held.ended = true;
+        let (mut over, mut running) = (Vec::new(), Vec::new());
+        for ((of, _), held) in &mut self.in_flight {
+            if *of != queue || held.ended {
+                continue;
+            }
+            held.ended = held.lease_ends.is_some_and(|at| at <= self.now);
+            let replies = if held.ended { &mut over } else { &mut running };
+            replies.extend(held.reply.clone());
         }
-        let staying: Vec<&mut InFlightDelivery> = others.into_iter().filter(|held| held.lease_ends.is_some()).collect();
-        if !staying.is_empty() {
-            let answers = self.queues.response_time(queue).map_err(HarnessError::new)?;
-            let apart = (APART + answers * ANSWERS).min(APART_MAX);
-            std::thread::sleep(apart.saturating_sub(youngest.elapsed()));
-        }
-        for held in staying {
-            let timer = match held.is_delayed {
-                true => Timer::Delay,
-                false => Timer::Lease,
-            };
-            let reply = held.reply.as_deref().unwrap_or_default();
-            self.queues.restart_timer(reply, timer).map_err(HarnessError::new)?;
-            held.since = Instant::now();
-        }
-        self.queues
-            .expire_leases(queue, youngest.elapsed())
-            .map_err(HarnessError::new)
+        self.queues.expire_leases(&over, &running).map_err(HarnessError::new)
     }
 
     /// Renews a lease in the background of a pass.

@@ -109,16 +109,17 @@ impl Scheduler<'_> {
     }
 
     pub(super) fn deadlock(&mut self, id: u32, wait: u32) -> Result<(), HarnessError> {
-        let since = self
-            .tasks
-            .get(&id)
-            .filter(|task| task.wait == wait)
-            .and_then(|task| task.waits_since);
-        if let Some(since) = since {
-            std::thread::sleep(DEADLOCK.saturating_sub(since.elapsed()));
-            self.check_waiting()?;
+        let task = self.tasks.get(&id).filter(|task| task.wait == wait);
+        let Some((since, pid)) = task.and_then(|task| task.waits_since.zip(task.pid)) else {
+            return Ok(());
+        };
+        std::thread::sleep(DEADLOCK.saturating_sub(since.elapsed()));
+        // A busy server runs its check late.
+        let start = Instant::now();
+        while self.admin.is_in_deadlock(pid) && start.elapsed() < WAIT_MAX {
+            std::thread::sleep(Duration::from_millis(1));
         }
-        Ok(())
+        self.check_waiting()
     }
 
     /// Waits until a session without a client has ended.

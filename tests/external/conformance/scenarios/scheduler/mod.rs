@@ -2,7 +2,7 @@
 //!
 //! It uses the engine's time rules (1 ms per message, timers, restarts) and stops every process at every crash point.
 //! The effects and answers of requests come from the real servers. Real time passes only where a server uses its own
-//! clock: heartbeats, leases, deadlocks. Must not depend on the engine's prediction or on the rules of a product.
+//! clock: heartbeats, deduplication, deadlocks. Must not depend on the engine's prediction or on the rules of a product.
 
 mod agenda;
 mod async_publish;

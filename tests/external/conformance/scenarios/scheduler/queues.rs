@@ -165,7 +165,6 @@ impl Scheduler<'_> {
             is_delayed: false,
             reply: message.reply.clone(),
             ended: false,
-            since: Instant::now(),
         };
         if !listens {
             self.in_flight.insert((queue, delivery), held);

@@ -103,6 +103,4 @@ pub(super) struct InFlightDelivery {
     pub(super) reply: Option<String>,
     /// The broker has already expired the lease.
     pub(super) ended: bool,
-    /// Real time of the delivery, renewal or nack.
-    pub(super) since: Instant,
 }
