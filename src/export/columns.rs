@@ -138,7 +138,7 @@ impl TimelineColumns {
         self.first_cut.unwrap_or(self.before.len())
     }
 
-    pub fn len(&self) -> u32 {
+    pub(crate) fn len(&self) -> u32 {
         // At most two more than COLUMNS_MAX.
         self.list.len() as u32
     }

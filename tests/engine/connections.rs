@@ -77,7 +77,7 @@ fn a_broker_transaction_is_all_or_nothing() {
                 let text = careless(&head, |id| format!("publish q (id = {id}){how}"), within, fault);
                 // A commit waits for an `async` publish only in a client that has a buffer or retries.
                 if how.is_empty() || within.is_empty() {
-                    let stored = run_text(&text).last.queue(0).len();
+                    let stored = run_text(&text).last.queue(0).message_count();
                     assert!(stored == 0 || stored == 3, "{stored} messages:\n{text}");
                     committed += usize::from(stored == 3);
                 }

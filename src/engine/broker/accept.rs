@@ -32,7 +32,7 @@ impl Broker {
         let (rules, state) = (&schemas[usize::from(queue)].rules, self.queue(queue));
         let counted = match rules.capacity_of_ready {
             true => state.ready.len(),
-            false => state.len(),
+            false => state.message_count(),
         };
         rules
             .capacity

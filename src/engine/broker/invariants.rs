@@ -58,7 +58,7 @@ impl Queue {
     pub(in crate::engine) fn items(&self) -> usize {
         let stored = match &self.partitions {
             Some(partitions) => partitions.offset_count() + self.in_flight.size(),
-            None => self.len() + self.dead.size(),
+            None => self.message_count() + self.dead.size(),
         };
         stored + self.receivers.len()
     }
@@ -70,7 +70,7 @@ impl Queue {
     /// A message is ready, in flight, delayed, in doubt, dead or gone. Each copy adds one place, until it meets its original.
     fn check_places(&self) -> Checked {
         let (accepted, copies) = (self.accepted_count() as usize, self.copies as usize);
-        let here = self.len() + self.dead.size();
+        let here = self.message_count() + self.dead.size();
         if here > 1 {
             let mut seen = BTreeSet::new();
             let numbers = self.present().chain(self.dead()).map(|message| message.number);

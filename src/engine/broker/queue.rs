@@ -165,7 +165,7 @@ impl Queue {
     }
 
     /// Number of messages: ready, in flight, delayed, in doubt.
-    pub fn len(&self) -> usize {
+    pub fn message_count(&self) -> usize {
         match &self.partitions {
             Some(partitions) => partitions.waiting().count(),
             None => self.ready.len() + self.in_flight.size() + self.delayed.size() + self.in_doubt.size(),
@@ -361,7 +361,7 @@ impl Queue {
         self.gone += match &self.partitions {
             Some(partitions) => partitions.message_count(),
             // Messages have 32-bit numbers.
-            None => (self.len() - self.in_doubt.size()) as u32,
+            None => (self.message_count() - self.in_doubt.size()) as u32,
         };
         self.ready = ReadyMessages::default();
         self.in_flight = RedBlackTreeMap::new();

@@ -190,7 +190,7 @@ fn nothing_of_a_transaction_takes_effect_after_its_timeout() {
         "    sleep 2min\n",
         late,
     ));
-    assert_eq!((found, trace.last.queue(0).len()), (vec!["lost"], 0));
+    assert_eq!((found, trace.last.queue(0).message_count()), (vec!["lost"], 0));
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn an_idempotent_producer_keeps_its_order() {
     let lost = format!("{TWO_SENDS}lose request Shop.first.1\n");
     for text in [TWO_SENDS, &lost] {
         let (found, trace) = traced(text);
-        assert_eq!((found, trace.last.queue(0).len()), (vec![], 3));
+        assert_eq!((found, trace.last.queue(0).message_count()), (vec![], 3));
     }
     assert!(kinds(&with_client(&lost, "Shop", "idempotence off")).contains(&"out of order"));
 }
@@ -257,7 +257,7 @@ fn a_commit_and_an_exit_send_the_buffer_first() {
     let committed = changed(&text, "publish q (id = 3)", "commit on b");
     let exited = changed(TWO_SENDS, "publish q (id = 3)", "exit");
     for text in [committed, exited] {
-        assert_eq!(run_text(&text).last.queue(0).len(), 2, "{text}");
+        assert_eq!(run_text(&text).last.queue(0).message_count(), 2, "{text}");
     }
 }
 
@@ -274,7 +274,7 @@ fn the_default_auto_commit_leaves_out_a_record_in_work() {
         "crash before Reader.call-bank.1",
     );
     let (found, trace) = traced(&slow);
-    assert_eq!((found, trace.last.queue(0).len()), (vec![], 0));
+    assert_eq!((found, trace.last.queue(0).message_count()), (vec![], 0));
     assert_eq!(kinds(&with_client(&slow, "Reader", "auto commit 5s")), ["lost"]);
 }
 
@@ -293,7 +293,13 @@ fn a_group_outlasts_an_outage_of_its_broker() {
 fn a_buffered_message_that_fails_aborts_its_transaction() {
     let text = changed(TWO_SENDS, "    first:", "    begin on b\n    first:");
     let text = changed(&text, "publish q (id = 3)", "commit on b");
-    assert_eq!(run_text(&format!("{text}refuse Shop.first.1\n")).last.queue(0).len(), 0);
+    assert_eq!(
+        run_text(&format!("{text}refuse Shop.first.1\n"))
+            .last
+            .queue(0)
+            .message_count(),
+        0
+    );
 }
 
 #[test]

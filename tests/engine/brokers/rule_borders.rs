@@ -158,7 +158,7 @@ fn a_producer_blocks_for_one_minute() {
     );
     let stored = |text: &str| {
         let end = run_text(text).last;
-        (end.queue(0).len(), end.rows(0, 0).len())
+        (end.queue(0).message_count(), end.rows(0, 0).len())
     };
     let text = fixture("kafka-commit-blocks-60s");
     assert_eq!(stored(&text), (0, 0));

@@ -91,7 +91,7 @@ fn acknowledgements_have_no_effect_and_nothing_is_redelivered() {
     assert_eq!(dropped(&test), [(2, true), (1, true), (3, true)]);
     test.receive(3, 4);
     assert_eq!(test.delivered().len(), 3);
-    assert_eq!(test.broker.queue(0).len(), 0);
+    assert_eq!(test.broker.queue(0).message_count(), 0);
 }
 
 #[test]

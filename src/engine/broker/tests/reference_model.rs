@@ -410,7 +410,7 @@ impl ModelComparison {
             "everything accepted is accounted for"
         );
         assert_eq!(
-            queue.len(),
+            queue.message_count(),
             model.messages.iter().filter(|item| item.is_present()).count()
         );
     }

@@ -208,7 +208,7 @@ fn a_message_expires_in_the_queue_or_when_it_returns_from_flight() {
         );
         assert_eq!(test.ready(1).len(), moved);
         test.end_lease(1, 31);
-        assert_eq!(test.broker.queue(0).len(), 0);
+        assert_eq!(test.broker.queue(0).message_count(), 0);
         assert_eq!(test.ready(1).len(), 2 * moved);
         assert!(!test.broker.waits_for_time());
     }
