@@ -19,6 +19,7 @@ mod database_rules;
 mod doubting;
 mod failing_requests;
 mod input_values;
+mod item_values;
 mod last_place;
 mod outcomes;
 mod parts;

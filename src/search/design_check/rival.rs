@@ -1,14 +1,13 @@
 //! Adds a rival for each input: a later copy that differs in every value that identifies its item. The other values stay, so that both meet
 //! at the same account or stock.
 
-use super::input_values::{InputValue, input_values, with_distinct_numbers};
-use super::second_item::{later_copy, renumbered};
-use crate::base::short_names::is_uuid;
+use super::input_values::{InputValue, initial_rows, input_values, other_id, with_distinct_numbers};
+use super::second_item::{later_copy, makes_id};
 use crate::base::value::Millis;
-use crate::language::outline::{Block, Outline, Splice, Word, Words};
+use crate::language::outline::{Outline, Splice, Word, Words};
 use crate::language::parse_if_valid;
+use crate::model::program::Program;
 use crate::model::program::value_flow::{Holder, ItemIds};
-use crate::model::program::{Program, Relation};
 
 /// Inputs with more values get no rivals.
 const VALUES_MAX: usize = 200;
@@ -32,7 +31,7 @@ pub(super) fn with_rival_of(text: &str, gap: Millis, from_end: usize) -> Option<
 
 fn with_chosen_rivals(text: &str, gap: Millis, choose: &dyn Fn(Vec<Splice>) -> Vec<Splice>) -> Option<String> {
     let outline = &Outline::new(text);
-    let values = input_values(outline);
+    let values = input_values(outline, &["at"]);
     if values.len() > VALUES_MAX {
         return None;
     }
@@ -61,8 +60,10 @@ impl Rivals<'_> {
             let values = changed
                 .iter()
                 .filter(|value| (input.line..=input.last_line).contains(&value.line));
-            let changes = values.map(|value| (value.span(), other_id(value.text)));
-            splices.extend(later_copy(self.outline, input, gap, changes.collect()));
+            let changes = Vec::from_iter(values.map(|value| (value.span(), other_id(value.text))));
+            if !changes.is_empty() || makes_id(input) {
+                splices.extend(later_copy(self.outline, input, gap, changes));
+            }
         }
         splices
     }
@@ -80,23 +81,8 @@ impl Rivals<'_> {
 
     /// Copies the rows that an item finds by its id, such as the order that a payment is for.
     fn initial_rows(&self, program: &Program) -> Vec<Splice> {
-        let mut splices = Vec::new();
-        for ((database, schema), declaration) in (0..).zip(&program.databases).zip(self.outline.declared("database")) {
-            let blocks = declaration.children.iter().filter(|block| block.is("insert"));
-            for (insert, block) in schema.initial.iter().zip(blocks) {
-                let table = Relation::Table {
-                    database,
-                    table: insert.table,
-                };
-                let columns = Vec::from_iter(insert.columns.iter().map(|column| Holder::Column(table, *column)));
-                splices.extend(
-                    rows_of(block)
-                        .into_iter()
-                        .filter_map(|row| self.copied_row(row, &columns)),
-                );
-            }
-        }
-        splices
+        let rows = initial_rows(self.outline, program).into_iter();
+        Vec::from_iter(rows.filter_map(|(row, columns)| self.copied_row(row, &columns)))
     }
 
     fn copied_row(&self, row: &[Word<'_>], columns: &[Holder]) -> Option<Splice> {
@@ -117,20 +103,5 @@ impl Rivals<'_> {
             }
         }
         cell.to_owned()
-    }
-}
-
-fn rows_of<'b, 't>(insert: &'b Block<'t>) -> Vec<&'b [Word<'t>]> {
-    insert.words.behind("values").unwrap_or_default().items()
-}
-
-fn other_id(id: &str) -> String {
-    if is_uuid(id) {
-        let first = if id.starts_with(['f', 'F']) { 'e' } else { 'f' };
-        return format!("{first}{}", &id[1..]);
-    }
-    match renumbered(id) {
-        same if same == id => format!("{id}-2"),
-        other => other,
     }
 }

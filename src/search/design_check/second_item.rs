@@ -1,7 +1,9 @@
-//! Adds a second item to a text with only one: a copy of its inputs and initial rows with other numbers and ids.
+//! Adds a second item to a text with only one: a copy of its inputs and initial rows with other ids.
 //!
 //! The copy is a guess. It is used only if it adds a cause, and breaks nothing new in a fault-free run long after the first item.
 
+use super::input_values::InputValue;
+use super::item_values::{ItemValues, changed};
 use crate::base::value::{Duration, Millis};
 use crate::engine::simulation::end_of;
 use crate::judge::load;
@@ -9,9 +11,6 @@ use crate::judge::verdict::{self, Assessment, PromiseCount};
 use crate::language::outline::{Block, Outline, Splice, Statement, Word, WordKind, Words, statements};
 use crate::model::program::{CAUSE, Promise, PromiseKind, Scenario};
 use std::rc::Rc;
-
-/// Added to each number of the copy, also within texts, so that `7` and `'evt-7'` still belong together.
-const OFFSET: u64 = 1_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SecondItems {
@@ -80,17 +79,28 @@ pub(super) fn added_text(text: &str, gap: Millis) -> Option<String> {
 /// The text with a later copy of each input that has another `id` and else the same values: a second event about the same thing.
 pub(super) fn with_second_event(text: &str, gap: Millis) -> Option<String> {
     let outline = Outline::new(text);
-    let (mut splices, mut ids) = (Vec::new(), Vec::new());
+    let values = ItemValues::of(&outline)?;
+    let (mut splices, mut known) = (Vec::new(), Vec::new());
     for input in outline.members("service", "at") {
+        if !values.has_item(&outline.lines(input)) && !makes_id(input) {
+            continue;
+        }
         let lines = input.descendants();
-        let changes = lines.iter().flat_map(|line| other_ids(&line.words, &mut ids));
+        let changes = lines
+            .iter()
+            .flat_map(|line| event_ids(&line.words, &values, &mut known));
         splices.extend(later_copy(&outline, input, gap, changes.collect()));
     }
     splices.first()?;
     Some(outline.spliced(splices))
 }
 
-/// Adds a changed copy of an `at` block. `None` for the rounds of a clean-up and for a job without values, which are no items.
+/// True for an input whose copy has another id without any change.
+pub(super) fn makes_id(input: &Block<'_>) -> bool {
+    input.descendants().iter().any(|line| line.words.has("fresh"))
+}
+
+/// Adds a changed copy of an `at` block.
 pub(super) fn later_copy(
     outline: &Outline<'_>,
     input: &Block<'_>,
@@ -100,74 +110,64 @@ pub(super) fn later_copy(
     let WordKind::Time(at) = input.words.get(1)?.kind else {
         return None;
     };
-    if changes.is_empty() && !input.descendants().iter().any(|line| line.words.has("fresh")) {
-        return None;
-    }
-
     changes.insert(0, (input.words[1].span(), Duration(at + gap).to_string()));
     let lines = outline.lines(input);
     Some((lines.end..lines.end, copy(outline, &lines, changes)))
 }
 
-/// Changes the id of a statement: its `id`, or else its first value. Without an `id`, a value that is an earlier id changes too.
-fn other_ids<'o>(words: &[Word<'o>], ids: &mut Vec<&'o str>) -> Vec<Splice> {
-    let mut old = Vec::new();
-    let changes = values(words, &mut old);
-    let start_of = |field: &str| Some(words.behind(field)?.first()?.span().start);
-    let first = changes
-        .first()
-        .map(|(span, _)| span.start)
-        .filter(|_| !words.has("fresh"));
-    let id = start_of("id =").or(first);
-
-    let mut kept = Vec::new();
-    let earlier = ids.len();
-    for (change, value) in changes.into_iter().zip(&old) {
-        let start = Some(change.0.start);
-        if start == id {
-            ids.push(value);
-            kept.push(change);
-        } else if ids[..earlier].contains(value) && !words.has("id =") {
-            kept.push(change);
-        }
-    }
-    kept
+/// Changes the id of a statement: its `id`, or else its first id. Without an `id`, a value that is a `known` id changes too.
+fn event_ids<'t>(words: &[Word<'_>], values: &ItemValues<'t>, known: &mut Vec<&'t str>) -> Vec<Splice> {
+    let ids = values.ids(&words.span());
+    let named = words.behind("id =").and_then(<[Word<'_>]>::first);
+    let own = match named {
+        Some(word) => values.ids(&word.span()).first(),
+        None => ids.first().filter(|_| !words.has("fresh")),
+    };
+    let is_changed = |id: &&InputValue<'t>| {
+        own.is_some_and(|own| own.span() == id.span()) || named.is_none() && known.contains(&id.text)
+    };
+    let changes = ids.iter().filter(is_changed).map(changed).collect();
+    known.extend(own.map(|id| id.text));
+    changes
 }
 
 fn with_copy(text: &str, gap: Millis) -> Option<String> {
     let outline = Outline::new(text);
-    let mut splices = Vec::new();
-    let mut keys = Vec::new();
+    let values = ItemValues::of(&outline)?;
+    let (mut splices, mut known) = (Vec::new(), Vec::new());
     for service in outline.declared("service") {
-        let triggers = statements(&outline, &service.children);
-        for input in triggers
-            .iter()
-            .filter(|trigger| trigger.block.is("at") || trigger.block.is("start"))
-        {
-            splices.extend(later_input(&outline, service, input, gap, &mut keys));
+        for input in statements(&outline, &service.children) {
+            if (input.block.is("at") || input.block.is("start")) && values.has_item(&input.lines) {
+                known.extend(values.ids(&input.lines).iter().map(|id| id.text));
+                splices.extend(later_input(
+                    &outline,
+                    service,
+                    &input,
+                    gap,
+                    values.changes(&input.lines),
+                ));
+            }
         }
     }
     for insert in outline.members("database", "insert") {
-        if is_of_item(&outline, insert, &keys) {
+        if is_of_item(&outline, insert, &known) {
             let lines = outline.lines(insert);
-            let values = values(&insert.words, &mut keys);
-            splices.push((lines.end..lines.end, copy(&outline, &lines, values)));
+            known.extend(values.ids(&lines).iter().map(|id| id.text));
+            splices.push((lines.end..lines.end, copy(&outline, &lines, values.changes(&lines))));
         }
     }
     splices.first()?;
     Some(outline.spliced(splices))
 }
 
-/// Returns a later copy of a trigger, if the trigger contains values of an item.
-fn later_input<'o>(
+/// Returns a later and changed copy of an `at` or `start` block.
+fn later_input(
     outline: &Outline<'_>,
     service: &Block<'_>,
-    input: &Statement<'o>,
+    input: &Statement<'_>,
     gap: Millis,
-    keys: &mut Vec<&'o str>,
+    mut changes: Vec<Splice>,
 ) -> Option<Splice> {
-    let blocks = input.block.descendants().into_iter();
-    let mut changes: Vec<Splice> = blocks.flat_map(|block| values(&block.words, keys)).collect();
     let time = |words: Option<&[Word<'_>]>| match words?.first()?.kind {
         WordKind::Time(time) => Some(time),
         _ => None,
@@ -176,57 +176,20 @@ fn later_input<'o>(
         true => (input.block.words.get(..2)?, time(input.block.words.get(1..))?),
         false => (&input.block.words[..1], time(service.words.behind("from")).unwrap_or(0)),
     };
-    changes.first()?;
     changes.insert(0, (head.span(), format!("at {}ms", at + gap)));
     Some((input.lines.end..input.lines.end, copy(outline, &input.lines, changes)))
 }
 
 /// True for initial rows that an input names, or that are the causes of a promise.
-fn is_of_item(outline: &Outline<'_>, insert: &Block<'_>, keys: &[&str]) -> bool {
+fn is_of_item(outline: &Outline<'_>, insert: &Block<'_>, known: &[&str]) -> bool {
     let first = insert.words.behind("values (").and_then(<[Word<'_>]>::first);
     let table = insert.words.get(2).map_or("", |name| name.text);
     let is_cause = |promise: &Block<'_>| {
         let cause = promise.words.behind("for each").and_then(|set| set.get(2));
         cause.is_some_and(|cause| cause.is(table))
     };
-    first.is_some_and(|first| keys.contains(&first.text)) || outline.declared("promise").any(is_cause)
-}
-
-/// Returns the changed values of a statement, and adds the old ones to `keys`. A text without a digit changes only where it is an id.
-fn values<'o>(words: &[Word<'o>], keys: &mut Vec<&'o str>) -> Vec<Splice> {
-    let mut changes = Vec::new();
-    for (index, word) in words.iter().enumerate().skip(2) {
-        let (name, sign) = (&words[index - 2], &words[index - 1]);
-        let is_value =
-            ["(", ",", "=", "||"].iter().any(|text| sign.is(text)) && !name.is("self") && !name.is("to_timestamp");
-        // A list of states and the prefix of `fresh` name no item.
-        let is_first = sign.is("(") && !name.is("in") && !name.is("fresh");
-        let is_id = is_first || name.is("id") || keys.contains(&word.text);
-        let new = match word.kind {
-            WordKind::Int(_) | WordKind::Text if word.text.contains(|c: char| c.is_ascii_digit()) => {
-                renumbered(word.text)
-            }
-            WordKind::Text if is_id => format!("{}-2'", &word.text[..word.text.len() - 1]),
-            _ => continue,
-        };
-        if is_value {
-            keys.push(word.text);
-            changes.push((word.span(), new));
-        }
-    }
-    changes
-}
-
-pub(super) fn renumbered(text: &str) -> String {
-    let parts = text
-        .as_bytes()
-        .chunk_by(|one, next| one.is_ascii_digit() == next.is_ascii_digit());
-    let changed = |part: &[u8]| {
-        let part = String::from_utf8_lossy(part);
-        let number = part.parse::<u64>().ok().and_then(|number| number.checked_add(OFFSET));
-        number.map_or_else(|| part.to_string(), |number| number.to_string())
-    };
-    parts.map(changed).collect()
+    first.is_some_and(|first| known.contains(&first.text.trim_matches('\'')))
+        || outline.declared("promise").any(is_cause)
 }
 
 /// Whole lines with changes, which are in the order of the text.

@@ -18,6 +18,8 @@ pub(crate) struct ItemIds {
     values: Vec<ValueUse>,
     ids: BTreeSet<usize>,
     tables_of_totals: BTreeSet<Relation>,
+    /// The first column of each unique key, and the field that chooses a partition.
+    leading_keys: BTreeSet<Holder>,
 }
 
 struct ValueUse {
@@ -26,10 +28,12 @@ struct ValueUse {
     decisions: usize,
     /// It reaches a table that has a total or initial rows.
     is_shared: bool,
+    /// Rows are looked up by it, and it is never compared with a constant or by size, as a tag or a count would be.
+    selects_rows: bool,
 }
 
 impl ItemIds {
-    /// Each value is a [`Holder::Literal`], or a [`Holder::Field`] of JSON.
+    /// Each value is a [`Holder::Literal`], a [`Holder::Field`] of JSON, or the [`Holder::Column`] of an initial row.
     pub fn among(values: &[Holder], scenario: &Scenario) -> ItemIds {
         let program = &scenario.program;
         let tables_of_totals = tables_of_totals(program);
@@ -47,6 +51,7 @@ impl ItemIds {
             values: Vec::from_iter(values.iter().map(|value| ValueUse::of(value, &flow, &shared_tables))),
             ids: BTreeSet::new(),
             tables_of_totals,
+            leading_keys: leading_keys(program),
         };
         for key in keys.iter().filter(|key| key.len() == 1) {
             found.add_single_key(&key[0]);
@@ -60,6 +65,12 @@ impl ItemIds {
 
     pub fn contains(&self, value: usize) -> bool {
         self.ids.contains(&value)
+    }
+
+    /// True for a value that names the item, or something that it refers to, such as its account.
+    pub fn is_reference(&self, value: usize) -> bool {
+        let own = &self.values[value];
+        self.contains(value) || own.selects_rows || !own.places.is_disjoint(&self.leading_keys)
     }
 
     /// True for a value that chooses a partition or group, and no shared row.
@@ -113,15 +124,20 @@ impl ValueUse {
     fn of(value: &Holder, flow: &ValueFlow, shared_tables: &BTreeSet<Relation>) -> ValueUse {
         let copies = flow.reached(BTreeSet::from([value.clone()]), |_| true);
         let (mut places, mut decisions) = (copies.clone(), 0);
+        let (mut is_looked_up, mut is_tested) = (false, false);
         // Constraints have no line.
         for decision in flow.decisions_on(&copies).filter(|decision| decision.line > 0) {
             decisions += 1;
+            let reads = |kind: fn(&Holder) -> bool| decision.reads.iter().any(kind);
+            is_looked_up |= decision.reads.len() > 1 && reads(|holder| matches!(holder, Holder::Column(..)));
+            is_tested |= decision.is_ordering || reads(|holder| matches!(holder, Holder::Literal(_)));
             if !decision.is_ordering {
                 places.extend(decision.reads.iter().cloned());
             }
         }
         ValueUse {
             is_shared: places.iter().any(|place| is_in(place, shared_tables)),
+            selects_rows: is_looked_up && !is_tested,
             places,
             decisions,
         }
@@ -215,6 +231,17 @@ fn unique_keys(program: &Program, tables_of_totals: &BTreeSet<Relation>) -> Vec<
     }
     if program.queues.iter().any(|queue| queue.rules.dedupe.is_some()) {
         keys.push(vec![Holder::Field("id".into())]);
+    }
+    keys
+}
+
+fn leading_keys(program: &Program) -> BTreeSet<Holder> {
+    let mut keys = BTreeSet::from([Holder::Field("key".into())]);
+    for (database, schema) in (0..).zip(&program.databases) {
+        for (table, own) in (0..).zip(&schema.tables) {
+            let columns = own.uniques.iter().filter_map(|unique| unique.columns.first());
+            keys.extend(columns.map(|column| Holder::Column(Relation::Table { database, table }, *column)));
+        }
     }
     keys
 }
