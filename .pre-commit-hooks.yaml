@@ -2,6 +2,6 @@
 - id: crashpoint
   name: crashpoint check
   description: Reports designs that lose, duplicate or block something if a service crashes
-  entry: crashpoint check
+  entry: crashpoint check --listed
   language: rust
   files: \.(crash|md|markdown|mdx|qmd|adoc|asciidoc|mmd|mermaid|puml|plantuml|pu)$

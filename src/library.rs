@@ -83,7 +83,7 @@ impl Simulation {
     }
 
     /// Runs the scenario once for each crash point, with a restart after 5 s, like `crashpoint sweep`. The crashes and pauses of the
-    /// text are left out; its other faults are part of every run.
+    /// text are left out; its other faults are part of every run. If all crash points hold, further trials follow.
     pub fn sweep(&self) -> Sweep {
         Sweep::of(self)
     }

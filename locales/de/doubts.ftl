@@ -7,7 +7,6 @@ doubt-unused-promise = Hält, aber das Versprechen in Zeile { $line } prüft nic
 
 ## Was ein Lauf zeigt
 
-doubt-breach = { $item } endet mit „{ $verdict }“
 doubt-value = `{ $column }` in { $place } ist am Ende { $found } statt { $usual }
 doubt-rows = { $place } hat am Ende { $found ->
     [one] 1 Zeile
@@ -25,12 +24,7 @@ doubt-calls = { $place } bekommt { $found ->
     [one] 1 Aufruf
    *[other] { $found } Aufrufe
 } statt { $usual }
-doubt-exceeded-limit = das Versprechen `at most { $allowed }` wird verletzt ({ $place }: { $found ->
-    [one] 1 Eintrag
-   *[other] { $found } Einträge
-})
 doubt-other-entries = { $place } hat am Ende andere Einträge
-doubt-endless = die Arbeit endet nie
 
 ## Die Bedingungen dieses Laufs
 
@@ -113,5 +107,32 @@ copy-if-connection-ends = der Empfänger während der Arbeit seine Verbindung ve
 allow-difference = Das ist gewollt
 forbid-difference = Verbieten
 doubt-also-race = { $doubt } Auch ohne Absturz geht es schief, wenn { $condition }.
-doubt-broken-promise = ein Versprechen wird verletzt ({ $place }: „{ $verdict }“)
 correct-null-test = „{ $condition }“ schreiben
+
+## Ein Versuch, der ein Versprechen verletzt
+
+trial-breaks = Wenn { $condition }: { $damage }
+trial-endless = Die Arbeit endet nie.
+doubt-if-longer-run = der Lauf länger dauert
+at-risk = Gefährdet
+design-fails-by = { $kind ->
+    [slow-step] scheitert an einem langsamen Schritt
+    [second-copy] scheitert an einer doppelten Nachricht
+    [refusal] scheitert nach einem Fehler
+    [lost-reply] scheitert an einer verlorenen Antwort
+    [lost-request] scheitert an einer verlorenen Anfrage
+    [timing] scheitert bei anderem Timing
+    [second-item] scheitert bei zwei Vorgängen
+    [long-restart] scheitert nach einem langen Neustart
+    [crash-during-call] scheitert nach einem Absturz im Aufruf
+    [order] scheitert bei anderer Reihenfolge
+    [product] scheitert mit den Regeln seines Produkts
+   *[other] scheitert ohne seine Störungen
+}
+but-the-design = Aber der Entwurf { $fails }.
+count-but-fails = aber der Entwurf { $fails }
+run-has-no-fault = Dieser Lauf hat keine Störung und zeigt das deshalb nicht.
+run-does-no-harm = Dieser Lauf richtet keinen Schaden an.
+promise-sides-swapped = Im Versprechen in Zeile { $line } scheinen die Seiten vertauscht: Das Programm schreibt die genannte Wirkung vor der Ursache.
+bound-fails-trial = Mit { $value } scheitert der Entwurf trotzdem. { $failure }
+share-trial-shown = Das passiert, wenn { $condition }.

@@ -42,6 +42,7 @@ harm-at-step = in { $service } { $step }
 harm-in-service = an { $places } Stellen in { $service }
 harm-in-services = an { $places } Stellen in { $services } Services
 but-crash-harms = Aber ein Absturz von { $service } { $step } { $effect }.
+crash-harms = Ein Absturz von { $service } { $step } { $effect }.
 crash-effect = { $kind ->
     [phantom] erfindet { $what }
     [lost] verliert { $what }
@@ -53,7 +54,6 @@ crash-effect = { $kind ->
     [dead-lettered] hinterlässt einen Dead Letter
    *[other] lässt eine Tabelle oder Queue wachsen
 }
-run-has-no-crash = Dieser Lauf hat keinen Absturz.
 design-holds = { $points ->
     [one] die einzige Absturzstelle hält
    *[other] alle { $points } Absturzstellen halten

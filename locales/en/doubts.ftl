@@ -10,8 +10,6 @@ doubt-unused-promise = Holds, but the promise in line { $line } checks nothing: 
 
 ## What a run shows
 
-# Arguments: $item, $verdict
-doubt-breach = { $item } ends as “{ $verdict }”
 # Arguments: $column, $found, $place, $usual
 doubt-value = `{ $column }` in { $place } ends as { $found } instead of { $usual }
 # Arguments: $found, $place, $usual
@@ -34,13 +32,7 @@ doubt-calls = { $place } gets { $found ->
     [one] 1 call
    *[other] { $found } calls
 } instead of { $usual }
-# Arguments: $allowed, $found, $place
-doubt-exceeded-limit = the promise `at most { $allowed }` breaks with { $found ->
-    [one] 1 entry
-   *[other] { $found } entries
-} in { $place }
 doubt-other-entries = { $place } ends with other entries
-doubt-endless = the work never ends
 
 ## The conditions of that run
 
@@ -147,6 +139,34 @@ allow-difference = That is intended
 forbid-difference = Forbid it
 # Arguments: $condition, $doubt
 doubt-also-race = { $doubt } It also goes wrong without a crash if { $condition }.
-# Arguments: $place, $verdict
-doubt-broken-promise = a promise breaks in { $place } (“{ $verdict }”)
 correct-null-test = Write “{ $condition }”
+
+## A trial that breaks a promise
+
+# Arguments: $condition, $damage
+trial-breaks = If { $condition }: { $damage }
+trial-endless = The work never ends.
+doubt-if-longer-run = the run goes on for longer
+at-risk = At risk
+design-fails-by = { $kind ->
+    [slow-step] fails if a step is slow
+    [second-copy] fails if a message comes twice
+    [refusal] fails after an error
+    [lost-reply] fails if a reply is lost
+    [lost-request] fails if a request is lost
+    [timing] fails with other timing
+    [second-item] fails with two items
+    [long-restart] fails after a long restart
+    [crash-during-call] fails after a crash in a call
+    [order] fails in another order
+    [product] fails with the rules of its product
+   *[other] fails without its faults
+}
+but-the-design = But the design { $fails }.
+count-but-fails = but the design { $fails }
+run-has-no-fault = This run has no fault, so it does not show that.
+run-does-no-harm = This run does no harm.
+promise-sides-swapped = The promise in line { $line } seems to have its sides swapped: the program writes what it calls the effect before the cause.
+# Arguments: $failure, $value
+bound-fails-trial = With { $value } the design still fails. { $failure }
+share-trial-shown = This happens if { $condition }.

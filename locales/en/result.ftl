@@ -51,6 +51,8 @@ harm-in-service = at { $places } places in { $service }
 harm-in-services = at { $places } places in { $services } services
 # Arguments: $service, $step, $effect
 but-crash-harms = But a crash of { $service } { $step } { $effect }.
+# Arguments: $service, $step, $effect
+crash-harms = A crash of { $service } { $step } { $effect }.
 # Arguments: $what, $kind
 crash-effect = { $kind ->
     [phantom] invents { $what }
@@ -63,7 +65,6 @@ crash-effect = { $kind ->
     [dead-lettered] leaves a dead letter
    *[other] lets a table or queue grow
 }
-run-has-no-crash = This run has no crash.
 design-holds = { $points ->
     [one] its one crash point holds
    *[other] all { $points } crash points hold

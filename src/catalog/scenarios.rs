@@ -59,10 +59,20 @@ pub fn design_numbers() -> BTreeMap<&'static str, DesignNumber> {
     DESIGNS.lines().filter_map(read).inserted()
 }
 
-/// True for a preset that holds with a doubt. The list has lines of `ID KIND`; the test `presets_that_hold_rarely_have_a_doubt` writes it.
+/// True for a preset whose crash points hold, and whose trials find something.
 pub(crate) fn has_doubt(id: &str) -> bool {
-    let mut lines = include_str!("scenarios/doubts.txt").lines();
-    lines.any(|line| line.split(' ').next() == Some(id))
+    trials(id).next().is_some()
+}
+
+/// True if one of these trials makes the design fail.
+pub(crate) fn fails_trial(id: &str) -> bool {
+    trials(id).any(|line| line.ends_with(" fails"))
+}
+
+/// The list has lines of `ID KIND`, and of `ID KIND fails`. The test `presets_that_hold_rarely_have_a_doubt` writes it.
+fn trials(id: &str) -> impl Iterator<Item = &'static str> {
+    let lines = include_str!("scenarios/doubts.txt").lines();
+    lines.filter(move |line| line.split(' ').next() == Some(id))
 }
 
 #[cfg(test)]

@@ -1,6 +1,8 @@
 //! The `check` command: examines the scenarios of files and folders, and reports what is new.
 
+mod asciidoc;
 mod baseline;
+mod blocks;
 mod coverage;
 mod crashes;
 pub(super) mod diagram_lines;
@@ -30,10 +32,12 @@ use crate::model::program::Scenario;
 use crate::search::Doubt;
 use baseline::Baseline;
 use clap::{Args, ValueEnum, ValueHint};
+use coverage::Coverage;
 pub(super) use crashes::Crashes;
+use diagrams::DiagramChoice;
 use documents::{CheckedDocument, Found, LineRemark, SourceFile};
 use inventory::Inventory;
-use problem::ExaminedScenario;
+use problem::{ExaminedScenario, ProblemKind};
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -66,9 +70,12 @@ pub(super) struct CheckCommand {
     /// Judge only the diagrams that have `crashpoint:` comments, and count the others (recommended)
     #[arg(long)]
     annotated: bool,
-    /// Fail on a draft: a diagram with guesses that are not confirmed (recommended)
+    /// Fail on every draft: a diagram with guesses that are not confirmed (recommended)
     #[arg(long)]
     confirmed: bool,
+    /// A tool such as a hook has listed the files: treat their drafts like those in a folder
+    #[arg(long)]
+    listed: bool,
     /// Fail on a doubt: a design that keeps its promises and may still be wrong
     #[arg(long)]
     strict: bool,
@@ -82,15 +89,23 @@ pub(super) struct CheckCommand {
 impl CheckCommand {
     /// Prints what is new. Returns the exit status: 1 if there is something, 2 if a file or folder could not be opened.
     pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
-        let inventory = Inventory::read(&self.paths, self.annotated)?;
-        let baseline = match &self.baseline {
+        let choice = DiagramChoice {
+            only_annotated: self.annotated,
+            is_named: !self.listed,
+        };
+        let inventory = Inventory::read(&self.paths, choice)?;
+        let mut known = match &self.baseline {
             Some(path) => Baseline::read(path)?,
             None => Baseline::default(),
         };
         let mut examined = self.examine(&inventory)?;
-        let baseline = baseline.remove_known(&mut examined, &self.paths);
-        if self.confirmed {
-            examined.iter_mut().for_each(ExaminedScenario::require_confirmation);
+        let coverage = Coverage::of(&inventory, &examined);
+        let baseline = known.remove_known(&mut examined, &self.paths);
+        for scenario in examined.iter_mut().filter(|scenario| scenario.draft.is_some()) {
+            let is_known = known.take_draft(&scenario.file);
+            if self.confirmed || scenario.must_be_confirmed && scenario.is_silent_draft() && !is_known {
+                scenario.require_confirmation();
+            }
         }
         // JSON has a list of its own for doubts. The other formats show only what makes the check fail.
         if !self.strict || self.format == Format::Json {
@@ -105,7 +120,9 @@ impl CheckCommand {
         }?;
         out.flush()?;
         print_notes(&inventory, &examined);
-        for scenario in examined.iter().filter(|_| !self.confirmed) {
+        let says_draft =
+            |scenario: &ExaminedScenario| scenario.problems.iter().any(|own| own.kind == ProblemKind::Draft);
+        for scenario in examined.iter().filter(|scenario| !says_draft(scenario)) {
             scenario
                 .draft_remark()
                 .iter()
@@ -114,7 +131,7 @@ impl CheckCommand {
         for (file, remark) in &baseline.remarks {
             report::remark("warning", file, remark);
         }
-        print_note(&coverage::sentence(&inventory, &examined, &baseline));
+        print_note(&coverage.sentence(&examined, &baseline));
         if inventory.has_closed_path {
             return Ok(2);
         }
@@ -132,10 +149,14 @@ impl CheckCommand {
                     Some(examine::examine(document, self.events, workers))
                 }
                 Found::Unread(file, remarks) => Some(ExaminedScenario::unread(file, remarks)),
-                Found::GuessedEmpty { file, line, guesses } => self
-                    .confirmed
+                Found::GuessedEmpty {
+                    file,
+                    line,
+                    guesses,
+                    must_be_confirmed,
+                } => (self.confirmed || *must_be_confirmed)
                     .then(|| ExaminedScenario::guessed_empty(file, *line, guesses)),
-                Found::LeftOut(_) | Found::Note(..) => None,
+                Found::LeftOut(..) | Found::Note(..) => None,
             });
             examined.into_iter().flatten().collect()
         })

@@ -2,9 +2,10 @@
 
 use super::address::{PageAddress, fragment};
 use super::faults;
-use super::terminal::{WARNING, painted};
+use super::terminal::{ERROR, WARNING, painted};
 use crate::base::texts::Language;
 use crate::change::suggest::DoubtAnswers;
+use crate::judge::verdict::Verdict;
 use crate::model::program::Scenario;
 use crate::search::{CheckLimits, CheckOptions, DesignCheck, DesignResult, Doubt, DoubtKind, Unfinished};
 use serde::Serialize;
@@ -18,6 +19,9 @@ pub struct DoubtReport {
     pub subject: String,
     pub line: u32,
     pub message: String,
+    /// The verdict and its cause, if its run makes the design fail.
+    pub verdict: Option<&'static str>,
+    pub why: Option<String>,
     /// The fault line that was added for its run.
     pub fault: Option<String>,
     /// Part of the address of its run from `#` on. Null without a run, or if the text is too long for a link.
@@ -64,6 +68,8 @@ impl DoubtReport {
                 subject: doubt.subject.clone(),
                 line: doubt.line,
                 message: doubt.sentence(language).to_owned(),
+                verdict: doubt.verdict().map(Verdict::name),
+                why: doubt.cause(language),
                 fault: doubt.fault.as_ref().map(ToString::to_string),
                 link: DoubtAnswers::shown_run(answers.as_ref(), doubt)
                     .and_then(|text| Some(format!("#{}", fragment(&text).ok()?))),
@@ -74,7 +80,7 @@ impl DoubtReport {
         doubts.iter().map(report).collect()
     }
 
-    /// The two lines that answer it, then the way to its run.
+    /// Its cause or the two lines that answer it, then the way to its run.
     pub(super) fn next_steps(&self) -> Vec<String> {
         let allow = self
             .allow
@@ -89,7 +95,8 @@ impl DoubtReport {
             .forbid
             .iter()
             .map(|line| format!("To forbid it, add `{line}`{place}."));
-        allow
+        (self.why.iter().cloned())
+            .chain(allow)
             .chain(forbid)
             .chain([self.way_to_run()])
             .filter(|step| !step.is_empty())
@@ -115,7 +122,11 @@ impl DoubtReport {
 
 pub(super) fn print(out: &mut impl Write, doubts: &[DoubtReport]) -> io::Result<()> {
     for doubt in doubts {
-        writeln!(out, "  {}: {}", painted(WARNING, "doubt"), doubt.message)?;
+        let label = match doubt.verdict {
+            Some(_) => painted(ERROR, "the design fails"),
+            None => painted(WARNING, "doubt"),
+        };
+        writeln!(out, "  {label}: {}", doubt.message)?;
         for step in doubt.next_steps() {
             writeln!(out, "    {step}")?;
         }

@@ -11,6 +11,7 @@ use crate::export::json::{SearchReport, SetReport};
 use crate::judge::verdict::{self, Assessment, Verdict};
 use crate::model::draft::Draft;
 use crate::model::program::{Fault, RESTART_DEFAULT, Scenario};
+use crate::search::Doubt;
 use crate::search::{CrashHarm, KEPT_MAX};
 use serde::Serialize;
 use std::io::{self, Write};
@@ -54,13 +55,12 @@ pub(super) fn draft(out: &mut impl Write, text: &str) -> io::Result<()> {
     }
 }
 
-/// A report with the doubts of its design.
+/// A report with the verdict of its design.
 #[derive(Serialize)]
-pub(super) struct WithDoubts<'a, R> {
+pub(super) struct WithVerdict<'a, R> {
     #[serde(flatten)]
     pub report: &'a R,
-    pub doubts: &'a [DoubtReport],
-    pub unfinished: &'a [&'static str],
+    pub verdict: &'static str,
 }
 
 /// A report with the features of other systems that its design relies on, and with its doubts.
@@ -91,13 +91,14 @@ pub(super) fn assumed_settings(
 }
 
 /// Prints the verdict of a run with its reasons. For a text without a crash, the harm that one would do stands beside the verdict.
+/// So does a trial that is known to fail.
 pub(super) fn run(
     out: &mut impl Write,
     text: &str,
     scenario: &Scenario,
     trace: &Trace,
     assessment: &Assessment,
-    known_harm: Option<&CrashHarm>,
+    (known_harm, failed_trial): (Option<&CrashHarm>, Option<&Doubt>),
 ) -> io::Result<()> {
     let language = Language::En;
     let faults = super::faults(scenario);
@@ -113,7 +114,11 @@ pub(super) fn run(
     let word = format!("{}.", assessment.verdict.word(language));
     let has_crash = faults.iter().any(|fault| fault.kind().is_replaced_in_sweeps());
     let first_line = match known_harm {
-        Some(known) if !has_crash => format!("{word} {}", known.sentence(language)),
+        Some(known) if !has_crash => format!("{word} {}", known.objection(language)),
+        _ if let Some(trial) = failed_trial => {
+            let objection = texts::but_the_design(language, &trial.way_to_fail(language));
+            format!("{} {objection}", verdict::beside_failure(&headline, language))
+        }
         _ => headline.clone(),
     };
     writeln!(
@@ -158,7 +163,7 @@ pub(super) fn run(
 
 /// Prints what a crash does to the design of a run that breaks no promise.
 pub(super) fn harm(out: &mut impl Write, harm: &CrashHarm) -> io::Result<()> {
-    writeln!(out, "  {}", harm.sentence(Language::En))?;
+    writeln!(out, "  {}", harm.objection(Language::En))?;
     harmful_crash(out, harm)
 }
 
@@ -174,11 +179,7 @@ pub(super) fn advice(
     suggestions: &[String],
 ) -> io::Result<()> {
     for broken in broken {
-        writeln!(
-            out,
-            "  note: {}",
-            texts::broken_without_fault(Language::En, &broken.line)
-        )?;
+        writeln!(out, "  note: {}", broken.sentence(broken.line, Language::En))?;
     }
     for promise in suggestions {
         writeln!(out, "  suggested promise:")?;

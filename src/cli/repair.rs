@@ -8,9 +8,11 @@ use super::{CliError, faults, output, progress, status};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::texts::Language;
 use crate::change::edits::{DiffLine, LineChange, Offer, OfferSearch};
+use crate::change::suggest;
 use crate::engine::simulation::end_of;
 use crate::judge::verdict::{Verdict, assess};
 use crate::model::program::Scenario;
+use crate::search::failed_trial;
 use crate::search::{CheckLimits, CheckOptions, DesignCheck, DoubtKind, KeptChecks, PointCount, spelling_notes};
 use clap::Args;
 use serde_json::{Value, json};
@@ -62,9 +64,9 @@ impl RepairCommand {
         }
         match self.json {
             true => output::flagged_json(out, &text, &report(&scenario, &check, &search))?,
-            false => output::draft(out, &text).and_then(|()| print(out, &scenario, &check, &search))?,
+            false => output::draft(out, &text).and_then(|()| print(out, (&text, &scenario), &check, &search))?,
         }
-        Ok(status(check.verdict()))
+        Ok(status(check.result().verdict))
     }
 
     fn print_text(&self, out: &mut impl Write, offers: &[Offer], number: NonZeroUsize) -> Result<u8, CliError> {
@@ -114,7 +116,13 @@ fn written_verdict(scenario: &Scenario) -> Verdict {
     assess(scenario, &faults, &end, ended).verdict
 }
 
-fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search: &OfferSearch) -> io::Result<()> {
+fn print(
+    out: &mut impl Write,
+    (text, scenario): (&str, &Scenario),
+    check: &DesignCheck,
+    search: &OfferSearch,
+) -> io::Result<()> {
+    let result = check.result();
     let state = match (check.count(), check.verdict()) {
         (None, _) if let Some(reason) = endless(scenario) => {
             let has_crash = scenario
@@ -137,6 +145,10 @@ fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search:
             )
         }
         (None, _) => "The design is too large, or its run has no end; `crashpoint sweep` says more.".to_owned(),
+        (Some(PointCount { points, .. }), Verdict::Healthy) if let Some(trial) = failed_trial(&result.doubts) => {
+            let (word, fails) = (result.verdict.word(LANGUAGE), trial.way_to_fail(LANGUAGE));
+            format!("{word}. All {points} crash points hold, but the design {fails}.")
+        }
         (Some(PointCount { points, .. }), Verdict::Healthy) => format!("All {points} crash points hold."),
         (Some(PointCount { holding, points }), verdict) => {
             let written =
@@ -165,8 +177,11 @@ fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search:
         }
     };
     writeln!(out, "{}: {state}", scenario.id)?;
-    let result = check.result();
     doubts::print(out, &DoubtReport::all(&result.doubts, LANGUAGE))?;
+    let mut broken = suggest::broken_without_fault(text);
+    broken.retain(|promise| promise.is_swapped);
+    let corrections = Vec::from_iter(broken.iter().filter_map(|promise| promise.correction.clone()));
+    output::advice(out, &broken, &corrections)?;
     if has_doubt_with_run(check) && lacks_promise(scenario) {
         writeln!(
             out,
@@ -182,7 +197,7 @@ fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search:
     for sentence in result
         .conditions(LANGUAGE)
         .into_iter()
-        .chain(spelling_notes(&scenario.program, result.verdict, LANGUAGE))
+        .chain(spelling_notes(&scenario.program, result.verdict_of_crashes, LANGUAGE))
         .chain(search.remark(LANGUAGE))
     {
         writeln!(out, "{sentence}")?;
@@ -237,7 +252,7 @@ fn report(scenario: &Scenario, check: &DesignCheck, search: &OfferSearch) -> Val
     unfinished.extend(search.is_cut().then_some(doubts::REPAIRS));
     json!({
         "scenario": &*scenario.id,
-        "verdict": check.verdict().name(),
+        "verdict": check.result().verdict.name(),
         "assumptions": check.result().conditions(LANGUAGE),
         "doubts": DoubtReport::all(&check.doubts(), LANGUAGE),
         "remark": search.remark(LANGUAGE),

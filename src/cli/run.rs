@@ -18,6 +18,7 @@ use crate::engine::simulation::{Trace, run};
 use crate::export::json::{AssumedSettingReport, RunReport};
 use crate::judge::verdict::{self, Assessment, Verdict};
 use crate::model::program::Scenario;
+use crate::search::failed_trial;
 use crate::search::{CheckStage, CrashHarm, StagedCheck, database_assumptions, spelling_notes};
 use clap::Args;
 use std::io::{self, Write};
@@ -114,6 +115,7 @@ impl RunResult<'_> {
                 .as_ref()
                 .is_some_and(|check| harm.is_some() || !is_without_doubt(check)),
         );
+        let known_doubts = check.as_ref().map_or_else(Vec::new, |check| check.whole().doubts());
         output::draft(out, self.text)?;
         output::run(
             out,
@@ -121,7 +123,7 @@ impl RunResult<'_> {
             self.scenario,
             &self.trace,
             &self.assessment,
-            harm.as_ref(),
+            (harm.as_ref(), failed_trial(&known_doubts)),
         )?;
         out.flush()?;
 
@@ -178,7 +180,9 @@ impl RunResult<'_> {
 
     fn remarks(&self, check: Option<StagedCheck>) -> RunRemarks {
         let design = check.inspect(finish).map(|check| check.whole().result());
-        let worst = design.as_ref().map_or(self.assessment.verdict, |design| design.verdict);
+        let worst = design
+            .as_ref()
+            .map_or(self.assessment.verdict, |design| design.verdict_of_crashes);
         let broken = suggest::broken_without_fault(self.text);
         let mut remarks = RunRemarks {
             suggestions: suggestions(self.text, self.scenario, &self.assessment, &broken),

@@ -181,7 +181,7 @@ impl ShareCommand {
         let task = progress::during("Checking", |_| {
             AnswerTask::finished(text, scenario, designs, events_max, self.language())
         });
-        let swept = task.answer.sweep.as_ref().map(|sweep| sweep.verdict());
+        let swept = task.result.as_ref().map(|result| result.verdict);
         let holds = task.answer.assessment.verdict.is_healthy() && swept == Some(Verdict::Healthy);
         if holds && !self.others.is_empty() {
             warn_no_effect("a further design", "the first one holds");

@@ -87,6 +87,11 @@ impl ScenarioSource {
 
     fn read_file(&self, path: &Path) -> Result<Vec<ScenarioPart>, CliError> {
         let text = read_text(path, "a file", import::TEXT_MAX, TextKind::Scenario)?;
+        if is_scenario_file(path)
+            && let Some((line, reason)) = input::strays::outside_fence(&text)
+        {
+            return Err(CliError::Input(format!("{self}:{line}: {reason}")));
+        }
         let parts = scenarios_of_file(path, &text);
         if parts.is_empty() && !import::declared_diagrams(&text).is_empty() {
             return Err(CliError::Input(format!(
@@ -196,14 +201,18 @@ pub(super) fn errors_of(name: &str, part: &ScenarioPart) -> String {
 
 /// Returns the scenarios of a file. They can stand in blocks, between prose. A `.crash` file has at least one, even if that is invalid.
 pub(super) fn scenarios_of_file(path: &Path, text: &str) -> Vec<ScenarioPart> {
-    let ending = path.extension().unwrap_or_default();
-    if !ending.eq_ignore_ascii_case("crash") {
+    if !is_scenario_file(path) {
         return input::scenarios_in_any_text(text);
     }
     match input::scenario_of_answer(text) {
         Some(part) => vec![part],
         None => input::scenarios(text),
     }
+}
+
+fn is_scenario_file(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|ending| ending.eq_ignore_ascii_case("crash"))
 }
 
 pub(super) fn too_long(part: &ScenarioPart) -> Option<String> {

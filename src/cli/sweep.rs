@@ -1,14 +1,15 @@
 //! The `sweep` command: lists the verdict for each single fault, or searches for the smallest combination that breaks a promise.
 
+mod other_trials;
 mod overview;
 mod shared_search;
 mod strip;
 
 use super::check::{Crashes, print_swept};
 use super::crash_points::{SharedSweep, short_sweep, why_unknown};
-use super::doubts::{self, DoubtReport, quick_result, unfinished};
+use super::doubts::{self, DoubtReport, unfinished};
 use super::options::EventsOption;
-use super::output::{WithAssumptions, WithDoubts};
+use super::output::{WithAssumptions, WithVerdict};
 use super::source::ScenarioArgument;
 use super::terminal::{painted, set_doubt, style_of};
 use super::workers::{Threads, Workers};
@@ -16,16 +17,18 @@ use super::{CliError, faults, output, status};
 use crate::base::limits::CHECK_EVENTS;
 use crate::base::texts::Language;
 use crate::base::translated::capitalised;
-use crate::engine::simulation::{Trace, end_of, run};
+use crate::engine::simulation::{Trace, run};
 use crate::export::json::SweepReport;
-use crate::judge::verdict::{Verdict, assess};
+use crate::judge::verdict::Verdict;
 use crate::language::input::ScenarioPart;
 use crate::model::program::Scenario;
 use crate::search::{
     DesignResult, FAULTS_MAX, FaultKinds, SweepObstacle, events_in_sweep, kept_in_sweeps, spelling_notes,
+    written_failure,
 };
 use clap::Args;
-use serde::Serialize;
+use other_trials::{OtherTrials, print_written_failure};
+use serde_json::json;
 use shared_search::SharedSearch;
 use std::io::{self, IsTerminal, Write};
 use std::rc::Rc;
@@ -36,7 +39,8 @@ const LISTED_POINTS_MAX: usize = 3;
 /// Run a scenario once for each crash point, or search for the faults that break it
 #[derive(Debug, Args)]
 #[command(after_help = "\
-The crashes and pauses of the text are left out; its other faults are part of every run.
+The crashes and pauses of the text are left out; its other faults are part of every run. The exit status is also 1
+if the run as written, or any other trial of the design, breaks a promise.
 
 Examples:
   crashpoint sweep O3                               One crash at each crash point
@@ -110,18 +114,38 @@ impl SweepCommand {
             orders: self.orders,
             events_max,
         };
+        let written = written_failure(scenario, events_max);
         if self.is_search() {
-            let found = search.smallest(scenario, points, workers);
-            let print = |out: &mut _| output::search(out, &found.report, found.verdict);
-            self.print_with_doubts(out, (text, scenario), (&found.report, found.verdict), print)?;
-            return Ok(found.verdict);
+            let mut found = search.smallest(scenario, points, workers);
+            let others = OtherTrials::beside(found.verdict, text, scenario, written);
+            if self.json {
+                found.report.verdict = others.verdict.name();
+                others.print_json(out, text, &found.report)?;
+            } else {
+                output::search(out, &found.report, found.verdict)?;
+                others.print(out)?;
+            }
+            return Ok(others.verdict);
         }
         if self.kinds.is_some() {
             let report = search.singles(scenario, points, workers);
-            let print =
-                |out: &mut _| print_list(out, &report, usize::MAX).and_then(|()| print_counts(out, &report, "faults"));
-            self.print_with_doubts(out, (text, scenario), (&report, report.verdict), print)?;
-            return Ok(report.verdict);
+            let others = OtherTrials::beside(report.verdict, text, scenario, written);
+            if self.json {
+                let verdict = others.verdict.name();
+                others.print_json(
+                    out,
+                    text,
+                    &WithVerdict {
+                        report: &report,
+                        verdict,
+                    },
+                )?;
+            } else {
+                print_list(out, &report, usize::MAX)?;
+                print_counts(out, &report, "faults")?;
+                others.print(out)?;
+            }
+            return Ok(others.verdict);
         }
         let sweep = SharedSweep {
             text,
@@ -131,40 +155,15 @@ impl SweepCommand {
             short: short_sweep(scenario, &without),
         };
         let crashes = Crashes::tried(&sweep, scenario, workers);
-        let result = crashes.check(text, u64::MAX).result();
-        set_doubt(!result.doubts.is_empty() || result.owes_nothing);
-        self.print_crash_points(out, (text, scenario), &without, &result, events_max)?;
+        let mut result = crashes.check(text, u64::MAX).result();
+        result.verdict = result.verdict.min(written.unwrap_or(Verdict::Healthy));
+        set_doubt(!result.doubts.is_empty() || result.owes_nothing || written.is_some());
+        self.print_crash_points(out, (text, scenario), &without, (&result, written), events_max)?;
         if !self.json {
             let source = (self.scenario.source.to_string(), part);
             print_swept(out, source, (scenario, &without), Some(&crashes), &result.doubts)?;
         }
         Ok(result.verdict)
-    }
-
-    /// Prints the report on other faults than single crashes. If they break nothing, the design can still have doubts.
-    fn print_with_doubts<W: Write>(
-        &self,
-        out: &mut W,
-        (text, scenario): (&str, &Rc<Scenario>),
-        (report, verdict): (&impl Serialize, Verdict),
-        print: impl Fn(&mut W) -> io::Result<()>,
-    ) -> io::Result<()> {
-        let result = verdict.kind().is_none().then(|| quick_result(text, scenario));
-        let unfinished = &result.as_ref().map_or_else(Vec::new, unfinished);
-        let doubts = &result.map_or_else(Vec::new, |result| DoubtReport::all(&result.doubts, Language::En));
-        set_doubt(!doubts.is_empty());
-        match self.json {
-            true => output::flagged_json(
-                out,
-                text,
-                &WithDoubts {
-                    report,
-                    doubts,
-                    unfinished,
-                },
-            ),
-            false => print(out).and_then(|()| doubts::print(out, doubts)),
-        }
     }
 
     /// A design that repeats work for ever, or has broken a promise for certain, has a result. Any other run without an end needs another
@@ -185,7 +184,7 @@ impl SweepCommand {
             return Err(CliError::Input(format!("{}: {reason}", self.scenario.source)));
         }
         if self.json {
-            let report = serde_json::json!({
+            let report = json!({
                 "scenario": &*scenario.id, "points": [], "counts": {}, "verdict": verdict.name(), "reason": reason, "doubts": [],
                 "unfinished": [doubts::CRASH_POINTS],
             });
@@ -217,7 +216,7 @@ impl SweepCommand {
         out: &mut impl Write,
         (text, scenario): (&str, &Scenario),
         without: &Trace,
-        result: &DesignResult,
+        (result, written): (&DesignResult, Option<Verdict>),
         events_max: u32,
     ) -> io::Result<()> {
         let (points, verdicts, mut report) = (
@@ -235,7 +234,10 @@ impl SweepCommand {
                 out,
                 text,
                 &WithAssumptions {
-                    report: &report,
+                    report: &WithVerdict {
+                        report: &report,
+                        verdict: result.verdict.name(),
+                    },
                     assumptions,
                     doubts: &DoubtReport::all(&result.doubts, Language::En),
                     unfinished: &unfinished(result),
@@ -250,7 +252,10 @@ impl SweepCommand {
             strip::print(out, points, verdicts)?;
         }
         output::notes(out, assumptions)?;
-        output::notes(out, &spelling_notes(&scenario.program, result.verdict, Language::En))?;
+        output::notes(
+            out,
+            &spelling_notes(&scenario.program, result.verdict_of_crashes, Language::En),
+        )?;
         output::assumed_settings(out, scenario, length)?;
         if let Some((first, _)) = points
             .iter()
@@ -259,20 +264,11 @@ impl SweepCommand {
         {
             output::notes(out, &[why_unknown(scenario, &first.point, events_max)])?;
         }
-        if result.verdict < report.verdict && !result.owes_nothing {
-            writeln!(out, "  note: Without any crash: {}.", result.verdict.name())?;
+        let of_crashes = result.verdict_of_crashes;
+        if of_crashes < report.verdict && !result.owes_nothing {
+            writeln!(out, "  note: Without any crash: {}.", of_crashes.name())?;
         }
-        if result.verdict.is_healthy() {
-            let own = faults(scenario);
-            let (world, ended) = end_of(&scenario.program, &own, events_max);
-            if let Verdict::Broken(kind) = assess(scenario, &own, &world, ended).verdict {
-                let name = kind.name();
-                writeln!(
-                    out,
-                    "  note: A sweep leaves out the crashes and pauses of the text. With them: {name}; see `crashpoint run`."
-                )?;
-            }
-        }
+        print_written_failure(out, written.filter(|_| of_crashes.kind().is_none()))?;
         print_counts(out, &report, "crash points")
     }
 }

@@ -4,6 +4,7 @@ use super::{GuessKind, Import, ImportGuess, ImportOutcome, ImportQuestion, Row, 
 use crate::base::texts::{self, Language};
 use crate::judge::verdict::Verdict;
 use crate::model::draft::Draft;
+use crate::search::failed_trial;
 
 impl ImportQuestion {
     pub fn text(&self, language: Language) -> String {
@@ -24,6 +25,9 @@ impl ImportOutcome {
             .map(|verdict| verdict.word(language))
             .collect();
         match self.doubts.len() {
+            _ if let Some(trial) = failed_trial(&self.doubts) => {
+                format!("{} ({})", texts::at_risk(language), trial.way_to_fail(language))
+            }
             0 => words.join(" / "),
             count => format!("{} ({})", words.join(" / "), texts::design_doubts(language, &count)),
         }

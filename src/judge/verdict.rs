@@ -87,7 +87,7 @@ pub use note::Note;
 pub use outcome::Verdict;
 pub use outdated::OutdatedRow;
 pub(crate) use promise_rows::PromiseRows;
-pub use sentence::{headline, healthy, sentence};
+pub use sentence::{beside_failure, headline, healthy, sentence};
 pub(crate) use signature::is_final_result;
 pub use signature::signature;
 pub(crate) use strikes::OtherRuns;

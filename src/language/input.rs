@@ -9,12 +9,14 @@
 //! It replaces no-break spaces, typographic quotes and tabs, and removes invisible characters, colour codes, and a fence,
 //! `>` or indentation around the whole text.
 
-pub(crate) mod answers;
+mod answers;
 mod characters;
 mod encoding;
 mod fences;
+mod headings;
 mod indentation;
 mod parts;
+pub(crate) mod strays;
 
 pub use encoding::{NotText, decoded};
 pub use fences::{FencedBlock, fenced_blocks};
@@ -43,7 +45,9 @@ pub fn clean(text: &str, kind: TextKind) -> String {
         }
         TextKind::Document => {
             let text = fences::unquoted(&characters::plain(&text, kind));
-            let text = fences::unwrapped(&text, |block| !block.is_scenario() && !block.is_diagram());
+            let text = fences::unwrapped(&text, |block| {
+                !block.is_marked_scenario() && !block.begins_with_scenario() && !block.is_diagram()
+            });
             indentation::without_common(&text, |_| true)
         }
     }

@@ -16,6 +16,8 @@ pub struct Doubt {
     pub message: String,
     /// A scenario whose run shows it, for [`load`](crate::load). `None` if it is only about its line.
     pub text: Option<String>,
+    /// Its run breaks a promise or has no end, so the design fails.
+    pub is_failure: bool,
 }
 
 impl Doubt {
@@ -25,6 +27,7 @@ impl Doubt {
             line: doubt.line,
             message: doubt.sentence(LANGUAGE).to_owned(),
             text: doubt.text.clone(),
+            is_failure: doubt.failure.is_some(),
         }
     }
 }

@@ -5,7 +5,9 @@ use super::{Doubt, LANGUAGE, Simulation, write_lines};
 use crate::engine::simulation;
 use crate::judge::verdict::Verdict;
 use crate::model::program::{Fault, Point, RESTART_DEFAULT};
-use crate::search::{CheckLimits, CheckOptions, DesignCheck, SweptPoint, events_in_sweep, kept_in_sweeps};
+use crate::search::{
+    CheckLimits, CheckOptions, DesignCheck, SweptPoint, events_in_sweep, failed_trial, kept_in_sweeps, written_failure,
+};
 use std::fmt;
 
 /// Failing crash points that a sweep prints.
@@ -20,6 +22,8 @@ pub struct Sweep {
     verdict: Verdict,
     crashes: Vec<CrashResult>,
     doubts: Vec<Doubt>,
+    /// The text of the worst trial, if that fails.
+    failed_trial: Option<String>,
     notes: Vec<String>,
     is_tried: bool,
 }
@@ -44,6 +48,7 @@ impl Sweep {
                     simulation: simulation.clone(),
                     verdict: simulation.confirmed(obstacle.verdict),
                     doubts: Vec::new(),
+                    failed_trial: None,
                     crashes: Vec::new(),
                     notes,
                     is_tried: false,
@@ -60,7 +65,7 @@ impl Sweep {
         let design = check.result();
         let length = simulation::run(&scenario.program, &standing, events_max).ended_at;
         notes.extend(design.conditions(LANGUAGE));
-        notes.extend(simulation.spelling_notes(design.verdict));
+        notes.extend(simulation.spelling_notes(design.verdict_of_crashes));
         notes.extend(simulation.assumed_settings(length));
         let result = |swept: &SweptPoint| CrashResult {
             simulation: simulation.clone(),
@@ -68,8 +73,10 @@ impl Sweep {
             verdict: simulation.confirmed(swept.verdict.unwrap_or(Verdict::Unknown)),
         };
         let crashes = check.partial_sweep().points.iter().map(result).collect();
+        let written = written_failure(scenario, events_max).unwrap_or(Verdict::Healthy);
         Sweep {
-            verdict: simulation.confirmed(design.verdict),
+            verdict: simulation.confirmed(design.verdict.min(written)),
+            failed_trial: failed_trial(&design.doubts).and_then(|trial| trial.text.clone()),
             doubts: design.doubts.iter().map(Doubt::of).collect(),
             simulation,
             crashes,
@@ -78,14 +85,14 @@ impl Sweep {
         }
     }
 
-    /// Returns the worst verdict of all crash points and of the run without a crash. It is [`Verdict::Unknown`] if that run has no end,
-    /// and has broken no promise.
+    /// Returns the worst verdict of all runs that were tried: each crash point, the run without a crash, the run as written, and trials
+    /// such as a slow step or a lost reply. It is [`Verdict::Unknown`] if the run without a crash has no end, and has broken no promise.
     pub fn verdict(&self) -> Verdict {
         self.verdict
     }
 
-    /// Returns the reasons why the design may be wrong although no crash breaks a promise. They do not change the verdict, so a strict
-    /// test asserts that there are none.
+    /// Returns what the trials have found in a design whose crash points hold. A trial that breaks a promise comes first, and makes the
+    /// verdict [`Verdict::Broken`]. The others do not change it, so a strict test asserts that there are none.
     pub fn doubts(&self) -> &[Doubt] {
         &self.doubts
     }
@@ -95,7 +102,8 @@ impl Sweep {
         &self.crashes
     }
 
-    /// Returns the first run that has the verdict of the sweep, unless that is healthy or nothing was tried.
+    /// Returns the first run that has the verdict of the sweep, unless that is healthy, nothing was tried, or no text can state that
+    /// run. A trial whose work has no end counts as blocked; the verdict of its run is unknown.
     pub fn worst_run(&self) -> Option<Run> {
         if self.verdict.is_healthy() || !self.is_tried && self.verdict.kind().is_none() {
             return None;
@@ -105,7 +113,16 @@ impl Sweep {
             return Some(undisturbed);
         }
         let worst = self.crashes.iter().find(|crash| crash.verdict == self.verdict);
-        worst.map(CrashResult::run)
+        let written = || Some(self.simulation.run()).filter(|run| run.verdict() == self.verdict);
+        let trial = || {
+            Some(
+                super::load(self.failed_trial.as_ref()?)
+                    .ok()?
+                    .with_event_limit(self.simulation.events_max)
+                    .run(),
+            )
+        };
+        worst.map(CrashResult::run).or_else(written).or_else(trial)
     }
 
     /// Returns remarks beside the verdict: assumptions of the design, or why nothing was tried.
@@ -153,11 +170,10 @@ impl fmt::Display for Sweep {
         if !others.is_empty() {
             write!(f, "\n  … {} more", others.len())?;
         }
-        write_lines(
-            f,
-            "  doubt: ",
-            &Vec::from_iter(self.doubts.iter().map(Doubt::to_string)),
-        )?;
+        for doubt in &self.doubts {
+            let label = if doubt.is_failure { "  fails: " } else { "  doubt: " };
+            write_lines(f, label, &[doubt.to_string()])?;
+        }
         match self.worst_run() {
             Some(run) => write!(f, "\n{run}"),
             None => write_lines(f, "  note: ", &self.notes),

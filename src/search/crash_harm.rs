@@ -39,16 +39,21 @@ impl CrashHarm {
         self.finding.kind
     }
 
-    /// "But a crash of Shop after the commit loses the event for order 1001."
+    /// "A crash of Shop after the commit loses the event for order 1001."
     pub fn sentence(&self, language: Language) -> String {
+        let step = self.step(&self.worst, language);
+        texts::crash_harms(language, &self.worst.step.service, &step, &self.effect(language))
+    }
+
+    /// The same after a healthy verdict: "But a crash …"
+    pub fn objection(&self, language: Language) -> String {
+        let step = self.step(&self.worst, language);
+        texts::but_crash_harms(language, &self.worst.step.service, &step, &self.effect(language))
+    }
+
+    fn effect(&self, language: Language) -> String {
         let item = verdict::harmed(&self.finding, &self.scenario, language);
-        let effect = texts::crash_effect(language, &item, Verdict::Broken(self.kind()).slug());
-        texts::but_crash_harms(
-            language,
-            &self.worst.step.service,
-            &self.step(&self.worst, language),
-            &effect,
-        )
+        texts::crash_effect(language, &item, Verdict::Broken(self.kind()).slug())
     }
 
     /// "in Shop after the commit".

@@ -1,21 +1,23 @@
 //! A doubt: one sentence on why a design may be wrong although it keeps its promises at every crash point.
 //!
-//! A doubt is never a guess. It has a run that shows it, or the line that it is about. It changes no verdict.
+//! A doubt is never a guess. It has a run that shows it, or the line that it is about. If that run breaks a promise, it is more than a
+//! doubt: it has a [`TrialFailure`], and the design fails.
 
 use super::comparison::{Change, Difference};
 use super::copy_source::CopySource;
 use super::doubt_kind::DoubtKind;
+use super::trial_failure::TrialFailure;
 use crate::base::texts::{self, Language};
 use crate::base::translated::Translated;
 use crate::base::value::{Millis, Name, Value};
 use crate::judge::describe;
 use crate::judge::verdict::label::quoted;
-use crate::judge::verdict::{self, Finding, FindingDetails, Verdict};
+use crate::judge::verdict::{self, Finding, Verdict};
 use crate::language::edit;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Fault, FindingKind, Point, Program, Relation, Scenario, Side};
 
-/// The restart of a deployment that hangs.
+/// The restart of a deployment that hangs. A promise that only a longer one breaks is a doubt.
 pub(super) const LONG_RESTART: i64 = 600_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,7 +34,11 @@ pub(crate) struct Doubt {
     pub differences: Vec<Difference>,
     /// The way in which its run breaks a promise, if it is about that.
     pub(super) breach: Option<FindingKind>,
+    /// Set if its run makes the design fail.
+    pub failure: Option<TrialFailure>,
     sentence: Translated,
+    /// Of its run: "there is a second item and Relay crashes after the publish".
+    condition: Translated,
     /// The conditions of a run with a slow step that shows this harm.
     race: Option<Translated>,
 }
@@ -101,8 +107,10 @@ impl Doubt {
             text: None,
             race: None,
             breach: None,
+            failure: None,
             differences: Vec::new(),
             sentence: Translated::new(sentence),
+            condition: Translated::default(),
         }
     }
 
@@ -121,22 +129,26 @@ impl Doubt {
             ];
             match conditions {
                 [Some(one), Some(other)] => texts::doubt_both(language, &one, &other),
-                [one, other] => one.or(other).unwrap_or_default(),
+                [Some(only), None] | [None, Some(only)] => only,
+                [None, None] => texts::doubt_if_longer_run(language).to_owned(),
             }
         };
         let sentence = |language| {
-            let condition = condition(language);
-            let doubt = match holds {
-                true => texts::doubt_run(language, &condition, &harm.clause(scenario, language)),
-                false => texts::doubt_without_promise(language, &condition, &harm.clause(scenario, language)),
-            };
+            let doubt = harm.sentence(&condition(language), holds, scenario, language);
             match case {
                 Case::SecondCopy(source) => format!("{doubt} {}", source.sentence(language)),
                 _ => doubt,
             }
         };
+        let needs_longer_restart = fault.is_some() && matches!(case, Case::LongRestart(time) if *time > LONG_RESTART);
         Doubt {
             kind: case.kind(),
+            failure: match harm {
+                _ if needs_longer_restart => None,
+                Harm::Breach(finding) => Some(TrialFailure::of(finding, text, scenario)),
+                Harm::Endless => Some(TrialFailure::endless()),
+                Harm::Differences(_) => None,
+            },
             breach: match harm {
                 Harm::Breach(finding) => Some(finding.kind),
                 Harm::Differences(_) | Harm::Endless => None,
@@ -151,6 +163,7 @@ impl Doubt {
             },
             text: (!matches!(case, Case::PartitionOrder(_))).then(|| edit::with_only_crash(text, fault)),
             sentence: Translated::new(sentence),
+            condition: Translated::new(condition),
         }
     }
 
@@ -180,17 +193,31 @@ impl Doubt {
         self.kind == other.kind && self.subject == other.subject && self.breach.is_some() == other.breach.is_some()
     }
 
+    /// True if it makes the design fail in a way that none of the others does.
+    pub(super) fn is_new_failure(&self, others: &[Doubt]) -> bool {
+        self.failure.is_some() && !self.is_covered_by(others.iter().filter(|other| other.failure.is_some()))
+    }
+
     /// True if these doubts show the same kind of harm at each of its places. A table stands for its columns.
-    pub(super) fn is_covered_by(&self, others: &[Doubt]) -> bool {
+    pub(super) fn is_covered_by<'d>(&self, others: impl Iterator<Item = &'d Doubt> + Clone) -> bool {
         let is_within = |part: &str, whole: &str| {
             part.strip_prefix(whole)
                 .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
         self.subject.split(", ").all(|place| {
-            let alike = others.iter().filter(|other| other.breach == self.breach);
+            let alike = others.clone().filter(|other| other.breach == self.breach);
             let mut known = alike.flat_map(|other| other.subject.split(", "));
             known.any(|known| is_within(place, known) || is_within(known, place))
         })
+    }
+
+    /// The verdict of the design, if this trial makes it fail.
+    pub fn verdict(&self) -> Option<Verdict> {
+        self.failure.as_ref().map(|failure| Verdict::Broken(failure.kind))
+    }
+
+    pub fn condition(&self, language: Language) -> &str {
+        self.condition.get(language)
     }
 
     pub fn sentence(&self, language: Language) -> &str {
@@ -317,27 +344,22 @@ impl Harm<'_> {
     }
 
     /// Names two differences at most. The run shows the others.
-    fn clause(&self, scenario: &Scenario, language: Language) -> String {
-        let program = &scenario.program;
+    fn sentence(&self, condition: &str, holds: bool, scenario: &Scenario, language: Language) -> String {
         match self {
-            Harm::Breach(finding) if let FindingDetails::Size { found, allowed } = &finding.details => {
-                let place = describe::relation(program, finding.subject.relation, language);
-                texts::doubt_exceeded_limit(language, allowed, found, &place)
-            }
-            Harm::Breach(finding) if finding.subject.row.is_none() => {
-                let place = describe::relation(program, finding.subject.relation, language);
-                texts::doubt_broken_promise(language, &place, &Verdict::Broken(finding.kind).word(language))
-            }
             Harm::Breach(finding) => {
-                let item = verdict::item_name(&finding.subject, scenario, language);
-                texts::doubt_breach(language, &item, &Verdict::Broken(finding.kind).word(language))
+                texts::trial_breaks(language, &condition, &verdict::sentence(finding, scenario, language))
             }
-            Harm::Endless => texts::doubt_endless(language).to_owned(),
+            Harm::Endless => texts::trial_breaks(language, &condition, &texts::trial_endless(language)),
             Harm::Differences(differences) => {
-                let clauses = differences.iter().take(2).map(|own| difference(own, program, language));
-                clauses
+                let clauses = differences.iter().take(2);
+                let clauses = clauses.map(|own| difference(own, &scenario.program, language));
+                let harm = clauses
                     .reduce(|one, other| texts::doubt_both(language, &one, &other))
-                    .unwrap_or_default()
+                    .unwrap_or_default();
+                match holds {
+                    true => texts::doubt_run(language, &condition, &harm),
+                    false => texts::doubt_without_promise(language, &condition, &harm),
+                }
             }
         }
     }

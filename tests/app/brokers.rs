@@ -55,7 +55,7 @@ fn choosing_a_product_edits_the_text_as_one_undo_step() {
     assert!(
         effects
             .iter()
-            .any(|effect| matches!(effect, Effect::Announce(said) if said.starts_with("Healthy.")))
+            .any(|effect| matches!(effect, Effect::Announce(said) if said.starts_with("At risk.")))
     );
     let shared = crashpoint::export::link::decode(&address(&effects)).expect("the page's own link");
     assert_eq!(shared.content.text, *model.session.text);

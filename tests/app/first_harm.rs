@@ -109,7 +109,7 @@ fn the_first_harm_of_the_saga_is_said_after_a_fifth_of_its_sweep_and_the_dots_co
     assert_eq!((card.verdict, card.is_grey), (Verdict::Healthy, true));
     assert_eq!(
         card.sentence,
-        "But a crash of seat-service after the commit loses the call to adyen for trip 1."
+        "A crash of seat-service after the commit loses the call to adyen for trip 1."
     );
     assert_eq!(
         card.design.count,
@@ -127,7 +127,7 @@ fn a_missing_promise_hides_no_harm() {
     let card = view(&model).verdict;
     assert_eq!(card.verdict, Verdict::NothingPromised);
     assert!(
-        card.sentence.starts_with("But a crash of app after ")
+        card.sentence.starts_with("A crash of app after ")
             && card.sentence.ends_with(" loses the call to mail for doc 1."),
         "{card:?}"
     );
@@ -149,7 +149,7 @@ fn first_visits_that_hold_make_nothing_green() {
 
     until(&mut model, knows_harm);
     assert!(!has_count(&model));
-    assert!(view(&model).verdict.sentence.starts_with("But a crash of Worker after"));
+    assert!(view(&model).verdict.sentence.starts_with("A crash of Worker after"));
 }
 
 #[test]

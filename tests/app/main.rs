@@ -14,6 +14,7 @@ use crashpoint::model::program::FindingKind;
 use std::collections::BTreeMap;
 
 mod actions;
+mod at_risk;
 mod brokers;
 mod building;
 mod cards;

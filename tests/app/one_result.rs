@@ -69,7 +69,7 @@ fn surfaces(design: &str) -> (Vec<(String, String)>, Vec<bool>) {
     finish(&mut model);
     let card = view(&model).verdict;
     let mut said = vec![
-        ("card".to_owned(), card.reason.clone()),
+        ("card".to_owned(), format!("{} {}", card.sentence, card.reason)),
         ("lesson".to_owned(), lesson_reply(design)),
     ];
     let mut green = vec![!card.is_grey];
@@ -222,7 +222,7 @@ fn a_lost_reply_does_not_turn_the_dual_write_green() {
     finish(&mut model);
     let card = view(&model).verdict;
     assert!(
-        card.is_grey && card.reason.contains("if the faults of the text do not happen"),
+        card.is_grey && card.reason.contains("If the faults of the text do not happen"),
         "{card:?}"
     );
 }

@@ -132,15 +132,18 @@ fn only_a_design_that_holds_as_written_and_at_every_crash_point_is_called_health
         let is_expected = crashpoint::catalog::scenarios::find(&entry.id)
             .is_some_and(|preset| preset.text.contains("\nexpect healthy"));
         let holds = is_expected && number.holding == number.points;
-        let has_doubt = include_str!("../../src/catalog/scenarios/doubts.txt")
-            .lines()
-            .any(|line| line.split(' ').next() == Some(&entry.id));
+        let lines = include_str!("../../src/catalog/scenarios/doubts.txt").lines();
+        let trials = Vec::from_iter(lines.filter(|line| line.split(' ').next() == Some(&entry.id)));
+        let has_doubt = !trials.is_empty();
         assert_eq!(
             entry.expected == Some(Verdict::Healthy),
             holds && !has_doubt,
             "{}",
             entry.id
         );
+        let fails = trials.iter().any(|line| line.ends_with(" fails"));
+        assert_eq!(entry.verdict == "! At risk", holds && fails, "{}", entry.id);
+        let holds = holds && !fails;
         assert_eq!(entry.verdict.contains("doubt"), holds && has_doubt, "{}", entry.id);
         assert_eq!(
             entry.verdict.starts_with(Verdict::Healthy.symbol()),

@@ -43,7 +43,10 @@ fn check_result(shown: &View) -> Result<(), String> {
     }
     let verdict = scenario.run().verdict();
     ensure!(card.verdict == verdict, "{:?} is shown for {verdict:?}", card.verdict);
-    if verdict.is_healthy() && !card.is_grey {
+    if card.is_at_risk {
+        let sweep = scenario.sweep();
+        ensure!(sweep.verdict().kind().is_some(), "at risk, but {sweep}");
+    } else if verdict.is_healthy() && !card.is_grey {
         let sweep = scenario.sweep();
         ensure!(
             sweep.verdict().is_healthy() && sweep.doubts().is_empty(),

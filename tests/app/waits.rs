@@ -239,7 +239,8 @@ fn checks_of_runs_without_an_end_and_of_many_orders_are_bounded() {
         ),
         (
             include_str!("../fixtures/waits/strict-45-orders.crash"),
-            Verdict::Healthy,
+            // Only after a restart of ten minutes.
+            Verdict::Broken(FindingKind::Lost),
             20_000_000,
         ),
     ] {

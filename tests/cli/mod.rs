@@ -301,7 +301,12 @@ fn the_search_prints_the_smallest_combination_of_faults() {
         "{printed}"
     );
     assert_eq!(status(&["sweep", "I8-long", "--faults", "2"]), Some(1));
-    assert_eq!(status(&["sweep", "I8-long", "--faults", "1"]), Some(0));
+    let single = json(&["sweep", "I8-long", "--faults", "1", "--json"]);
+    assert!(
+        single["smallest"].is_null() && single["doubts"][0]["kind"] == "long-restart",
+        "{single}"
+    );
+    assert_eq!(status(&["sweep", "O10", "--faults", "1"]), Some(0));
     let found = json(&["sweep", "I8-long", "--faults", "2", "--json"]);
     assert_eq!(found["verdict"], "duplicate");
     let faults = found["smallest"]["faults"].as_array().expect("a list");

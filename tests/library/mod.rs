@@ -58,7 +58,7 @@ fn searches_are_those_of_the_command_line() {
     let replies = SearchOptions::up_to(1).with_kinds("lose-reply,pause").unwrap();
     for (id, options, flags) in [
         ("I8-long", SearchOptions::up_to(2), "--faults=2"),
-        ("I8-long", SearchOptions::up_to(1), "--faults=1"),
+        ("O10", SearchOptions::up_to(1), "--faults=1"),
         ("O5", replies, "--faults=1 --kinds=lose-reply,pause"),
         ("O1", SearchOptions::up_to(1).with_orders(), "--orders"),
     ] {

@@ -1,7 +1,7 @@
 //! Command lines keep their exit status and their JSON keys. Keys may be added, and wording may change.
 
 use crate::{RELEASES, folder, read, rows};
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Output;
@@ -10,6 +10,16 @@ use std::process::Output;
 const OUT: &str = "$OUT";
 /// Stands for a copy of the folder `inputs`, which the commands of a release change one after the other.
 const COPY: &str = "$COPY";
+
+/// These ended with 0 although a trial of their design breaks a promise. They now end with 1.
+const CORRECTED: [(&str, &str); 6] = [
+    ("837fcbb", "sweep designs/marks-all.crash --json"),
+    ("60d20b0", "check designs"),
+    ("cf6f4ef", "check designs"),
+    ("597a18e", "check designs/retry.crash"),
+    ("48f13aa", "check designs/request.crash"),
+    ("48f13aa", "check designs/request.crash --format json"),
+];
 
 /// Splits a command line at the spaces outside single quotes.
 fn arguments(line: &str) -> impl Iterator<Item = &str> {
@@ -61,6 +71,11 @@ fn key_paths(value: &Value, path: &str, paths: &mut BTreeSet<String>) {
 /// Compares a command with its row of `commands.txt`.
 fn check(release: &str, [status, line, expected]: &[String; 3], out: &Path) -> Result<(), String> {
     let output = crashpoint(release, line, out);
+    let status = if CORRECTED.contains(&(release, line)) {
+        "1"
+    } else {
+        status
+    };
     if output.status.code() != status.parse().ok() {
         let errors = String::from_utf8_lossy(&output.stderr);
         return Err(format!("{line}: {} instead of {status}\n{errors}", output.status));
@@ -145,6 +160,8 @@ fn the_baseline_covers_exactly_the_findings_of_its_designs() {
     // The parts of a report that are no sentences.
     let facts = |report: &Value| {
         let findings = report["findings"].as_array().expect("findings").iter();
+        // A baseline has a trial that fails among its doubts.
+        let findings = findings.filter(|finding| finding.get("trial").is_none());
         let keys = ["file", "scenario", "kind", "subject", "fault", "promise"];
         let findings: Vec<_> = findings.map(|finding| keys.map(|key| finding[key].clone())).collect();
         (report["scenarios"].clone(), findings)
@@ -156,15 +173,17 @@ fn the_baseline_covers_exactly_the_findings_of_its_designs() {
             (output.status.code(), facts(&report))
         };
         let baseline: Value = serde_json::from_str(&read(&format!("{release}/baseline.json"))).expect("JSON");
-        // Doubts alone do not fail a check without `--strict`.
-        let expected_status = if baseline["findings"] == json!([]) { 0 } else { 1 };
         assert_eq!(
             report("check designs --format json"),
-            (Some(expected_status), facts(&baseline)),
+            (Some(1), facts(&baseline)),
             "{release}"
         );
-        let (status, _) = report("check designs --baseline baseline.json --format json");
-        assert_eq!(status, Some(0), "{release}");
+        let accepted = crashpoint(release, "check designs --baseline baseline.json", Path::new(""));
+        let notes = String::from_utf8_lossy(&accepted.stderr);
+        assert!(
+            accepted.status.success() && !notes.contains("No longer found"),
+            "{release}: {notes}"
+        );
     }
 }
 

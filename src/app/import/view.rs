@@ -4,12 +4,14 @@ use super::rereading::is_answer;
 use super::source::{ImportVersion, ImportedKind, ImportedText};
 use super::state::{DiagramChoice, ImportState};
 use crate::app::core::session::{Overlay, Session};
+use crate::app::run_view::design_summary::AT_RISK;
 use crate::base::texts::{self, Language};
 use crate::import::{
     AnswerKind, GuessKind, ImportGuess, ImportOutcome, ImportQuestion, QuestionId, RowId, RowState, SqlNote, TEXT_MAX,
     UnreadReason,
 };
 use crate::model::draft::Draft;
+use crate::search::failed_trial;
 use std::rc::Rc;
 
 /// Lines of a text that are shown, and letters of a line.
@@ -192,7 +194,12 @@ pub(super) fn question(question: &ImportQuestion, is_guess: bool, language: Lang
                     || texts::import_not_tried(language).to_owned(),
                     |outcome| outcome_text(outcome, language),
                 ),
-                symbol: outcome.as_ref().map_or(' ', |outcome| outcome.verdict.symbol()),
+                symbol: outcome
+                    .as_ref()
+                    .map_or(' ', |outcome| match failed_trial(&outcome.doubts) {
+                        Some(_) => AT_RISK,
+                        None => outcome.verdict.symbol(),
+                    }),
                 slug: outcome
                     .as_ref()
                     .filter(|own| own.doubts.is_empty())

@@ -60,13 +60,18 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         let listener = settled.as_ref().map(|_| browser::follow_stuck_height(measured));
         move || drop(listener)
     });
+    let tone = if verdict.is_at_risk {
+        "at-risk"
+    } else {
+        verdict.verdict.slug()
+    };
     let class = classes!(
         "verdict",
-        format!("tone-{}", verdict.verdict.slug()),
+        format!("tone-{tone}"),
         verdict.outdated.then_some("verdict-outdated"),
         props.room.is_late.then_some("verdict-late"),
         props.room.has_effects.then_some("verdict-with-effects"),
-        verdict.is_grey.then_some("verdict-grey"),
+        (verdict.is_grey && !verdict.is_at_risk).then_some("verdict-grey"),
         verdict.has_doubt.then_some("verdict-doubted"),
         (!verdict.draft.is_empty()).then_some("verdict-draft"),
     );
@@ -234,7 +239,15 @@ fn action(props: &VerdictProps) -> Html {
     let (language, ask) = (props.language, &props.ask);
     match &props.verdict.action {
         CardAction::None => html! {},
-        CardAction::Accept(accepted) => offer(accepted, &props.send),
+        CardAction::Accept(accepted) => {
+            // A lesson and an embedded page do not change their text.
+            let repair = props.verdict.repair.iter().filter(|_| props.has_why);
+            [accepted]
+                .into_iter()
+                .chain(repair)
+                .map(|own| offer(own, &props.send))
+                .collect()
+        }
         CardAction::FindWeakSpot => html! {
             <button type="button" class="offer" onclick={sends(ask, Command::Act("search"))}>{ texts::find_what_breaks(language) }</button>
         },

@@ -13,7 +13,9 @@ use crate::judge::verdict::Verdict;
 use crate::model::program::product::ProductDefault;
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use crate::search::deciding_defaults::DecidingDefaults;
-use crate::search::{CheckStage, CrashHarm, DesignResult, Doubt, KeptChecks, StagedCheck, kept_in_sweeps};
+use crate::search::{
+    CheckStage, CrashHarm, DesignResult, Doubt, KeptChecks, StagedCheck, failed_trial, kept_in_sweeps,
+};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -278,11 +280,13 @@ impl DesignState {
         self.harm.as_deref().filter(|_| self.is_of(&session.loaded))
     }
 
-    /// True if a run of the sweep has broken a promise.
+    /// True if a run of the sweep, or another trial, has broken a promise.
     pub fn fails(&self, session: &Session) -> bool {
         match self.current(session) {
             DesignOutcome::Swept(shown) => is_broken(shown.result.verdict),
-            DesignOutcome::Pending | DesignOutcome::TooLarge => self.harm(session).is_some(),
+            DesignOutcome::Pending | DesignOutcome::TooLarge => {
+                self.harm(session).is_some() || failed_trial(&self.doubts(session)).is_some()
+            }
         }
     }
 
@@ -305,7 +309,7 @@ impl DesignState {
 
     /// Returns the open text with the faults of the sweep's worst run; none if no run breaks a promise.
     pub fn failing_text(&self, session: &Session) -> Option<String> {
-        if !self.fails(session) || session.is_outdated() {
+        if !self.fails(session) || session.is_outdated() || failed_trial(&self.doubts).is_some() {
             return None;
         }
         let worst = match self.current(session) {

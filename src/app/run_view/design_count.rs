@@ -1,8 +1,7 @@
 //! The count of crash points that hold, in words.
 
-use crate::search::DesignResult;
-
 use crate::base::texts::{self, Language};
+use crate::search::{DesignResult, Doubt, failed_trial, reservation};
 
 /// With more crash points, dots and counts stand for places in the program.
 pub(super) const DOTS_MAX: usize = 24;
@@ -15,11 +14,11 @@ pub(crate) fn count(result: &DesignResult, language: Language) -> String {
     let holding = points.iter().filter(|verdict| verdict.is_healthy()).count();
     match failing {
         _ if without.kind().is_some() => texts::design_fails_without_crash(language).to_owned(),
+        _ if let Some(trial) = failed_trial(&result.doubts) => trial.way_to_fail(language),
         _ if all == 0 => String::new(),
         1.. => texts::design_fails(language, &harmful_places(result, language)),
         0 if holding < all => texts::design_undecided(language, &holding, &all),
-        0 if result.doubts.is_empty() => texts::design_holds(language, &all),
-        0 => with_doubts(&texts::design_holds(language, &all), result.doubts.len(), language),
+        0 => with_doubts(&texts::design_holds(language, &all), &result.doubts, language),
     }
 }
 
@@ -42,9 +41,17 @@ fn harmful_places(result: &DesignResult, language: Language) -> String {
 }
 
 /// Returns "7 of 7 crash points hold, with a doubt".
-pub fn with_doubts(count: &str, doubts: usize, language: Language) -> String {
-    match doubts {
-        0 => count.to_owned(),
-        _ => format!("{count}, {}", texts::design_doubts(language, &doubts)),
+pub(crate) fn with_doubts(count: &str, doubts: &[Doubt], language: Language) -> String {
+    match reservation(doubts, language) {
+        Some(reservation) => format!("{count}, {reservation}"),
+        None => count.to_owned(),
+    }
+}
+
+/// Returns "But the design fails if a step is slow.", or "But there is a doubt."
+pub(crate) fn warning_of_trials(doubts: &[Doubt], language: Language) -> String {
+    match failed_trial(doubts) {
+        Some(trial) => texts::but_the_design(language, &trial.way_to_fail(language)),
+        None => texts::but_doubts(language, &doubts.len()),
     }
 }

@@ -5,7 +5,10 @@ use crate::base::texts::{self, Language};
 use crate::change::edits::Offer;
 use crate::judge::verdict::Verdict;
 use crate::model::program::{FindingKind, Relation};
-use crate::search::{CrashOutcomes, DesignResult};
+use crate::search::{CrashOutcomes, DesignResult, Doubt, failed_trial};
+
+/// The symbol of a design that fails, beside a run that does not show it.
+pub const AT_RISK: char = '!';
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DesignSummary {
@@ -43,7 +46,7 @@ impl DesignSummary {
         if result.owes_nothing {
             return DesignSummary::saying(result.verdict.word(language));
         }
-        let summary = DesignSummary::new(&result.outcomes, run, result.doubts.len(), language);
+        let summary = DesignSummary::new(&result.outcomes, run, &result.doubts, language);
         if summary.tone == OutcomeTone::Holds && !result.verdict.is_healthy() {
             return DesignSummary::saying(texts::design_too_large(language));
         }
@@ -56,22 +59,19 @@ impl DesignSummary {
     }
 
     pub fn of_offer(offer: &Offer, language: Language) -> DesignSummary {
-        DesignSummary::new(
-            &offer.outcomes,
-            offer.worst_beside_crashes(),
-            offer.doubts.len(),
-            language,
-        )
+        DesignSummary::new(&offer.outcomes, offer.worst_beside_crashes(), &offer.doubts, language)
     }
 
-    fn new(outcomes: &CrashOutcomes, other_run: Verdict, doubts: usize, language: Language) -> DesignSummary {
+    fn new(outcomes: &CrashOutcomes, other_run: Verdict, doubts: &[Doubt], language: Language) -> DesignSummary {
         let CrashOutcomes { points, without, .. } = outcomes;
         let all = points.iter().copied().chain([*without, other_run]);
         let worst = all.filter_map(Verdict::kind).min();
         let holding = points.iter().filter(|verdict| verdict.is_healthy()).count();
+        let trial = failed_trial(doubts).and_then(|trial| trial.failure.as_ref());
 
         let (outcome, tone) = match worst {
             Some(kind) => failure(kind, outcomes, language),
+            None if let Some(trial) = trial => (can(trial.kind, trial.effect, language), OutcomeTone::Fails),
             None if points.is_empty() || *without == Verdict::NothingPromised => {
                 return DesignSummary::saying(without.word(language));
             }
@@ -79,7 +79,7 @@ impl DesignSummary {
                 texts::design_undecided(language, &holding, &points.len()),
                 OutcomeTone::Open,
             ),
-            None if doubts > 0 => (
+            None if !doubts.is_empty() => (
                 with_doubts(&texts::design_holds(language, &holding), doubts, language),
                 OutcomeTone::Open,
             ),
@@ -87,8 +87,8 @@ impl DesignSummary {
         };
 
         // Dots would blame the crashes for a failure that needs none, or hide one that no crash shows.
-        let has_dots = without.kind().is_none() && (worst.is_none() || holding < points.len());
-        let best = if worst.is_none() && doubts > 0 {
+        let has_dots = without.kind().is_none() && (worst.is_none() && trial.is_none() || holding < points.len());
+        let best = if worst.is_none() && !doubts.is_empty() {
             Verdict::Unknown
         } else {
             Verdict::Healthy
@@ -112,20 +112,23 @@ impl DesignSummary {
 }
 
 fn failure(kind: FindingKind, outcomes: &CrashOutcomes, language: Language) -> (String, OutcomeTone) {
-    let effect = match outcomes.effect {
-        Some(Relation::Queue(_)) => "message",
-        Some(Relation::Outside(_)) => "call",
-        _ => "row",
-    };
+    let is_message = matches!(outcomes.effect, Some(Relation::Queue(_)));
     let only_repeats = outcomes
         .points
         .iter()
         .all(|verdict| verdict.is_healthy() || verdict.kind() == Some(kind));
-    if kind == FindingKind::Duplicate && effect == "message" && outcomes.is_exactly_once && only_repeats {
+    if kind == FindingKind::Duplicate && is_message && outcomes.is_exactly_once && only_repeats {
         return (texts::design_only_repeats(language).to_owned(), OutcomeTone::Repeats);
     }
-    (
-        texts::design_can(language, effect, Verdict::Broken(kind).slug()).to_string(),
-        OutcomeTone::Fails,
-    )
+    (can(kind, outcomes.effect, language), OutcomeTone::Fails)
+}
+
+/// "can lose an event".
+fn can(kind: FindingKind, effect: Option<Relation>, language: Language) -> String {
+    let effect = match effect {
+        Some(Relation::Queue(_)) => "message",
+        Some(Relation::Outside(_)) => "call",
+        _ => "row",
+    };
+    texts::design_can(language, effect, Verdict::Broken(kind).slug()).to_string()
 }

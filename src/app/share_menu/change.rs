@@ -12,6 +12,7 @@ use crate::judge::verdict::{self, Finding};
 use crate::language::outline::{has_same_code, without_comments};
 use crate::model::program::{Promise, Scenario};
 use crate::search::{CrashSweep, PointCount, StagedCheck};
+use crate::search::{Doubt, reservation, with_trials};
 use std::rc::Rc;
 
 /// The design as it was opened, under the faults of the open text.
@@ -55,14 +56,8 @@ impl OpenedDesign {
         let mut note = ChangeNote::made((&old, before), (&new, now), &sentences, language);
         match sweeps {
             [Some(before), Some(now)] => note.list.extend([
-                texts::share_as_opened(
-                    language,
-                    &result(before, check.doubts().len(), &self.scenario, language),
-                ),
-                texts::share_as_now(
-                    language,
-                    &result(now, answer.doubts().len(), &answer.scenario, language),
-                ),
+                texts::share_as_opened(language, &result(before, &check.doubts(), &self.scenario, language)),
+                texts::share_as_now(language, &result(now, answer.doubts(), &answer.scenario, language)),
             ]),
             _ => note.text = texts::share_changed_uncounted(language).to_owned(),
         }
@@ -118,7 +113,7 @@ impl OpenedDesign {
 }
 
 /// "Lost. 6 of 10 crash points hold, 1 loses user 1001, …"
-fn result(sweep: &CrashSweep, doubts: usize, scenario: &Scenario, language: Language) -> String {
+fn result(sweep: &CrashSweep, doubts: &[Doubt], scenario: &Scenario, language: Language) -> String {
     let (holding, points) = sweep.holding();
     let worst: Vec<&Finding> = sweep.points.iter().filter_map(|swept| swept.worst.as_deref()).collect();
     let mut parts = vec![texts::crash_points_hold(language, &holding, &points)];
@@ -130,6 +125,10 @@ fn result(sweep: &CrashSweep, doubts: usize, scenario: &Scenario, language: Lang
             .collect();
         parts.extend(verdict::broken_points(&own, &scenario.program, language));
     }
-    parts.extend((doubts > 0).then(|| texts::design_doubts(language, &doubts)));
-    format!("{}. {}.", sweep.verdict().word(language), parts.join(", "))
+    parts.extend(reservation(doubts, language));
+    format!(
+        "{}. {}.",
+        with_trials(sweep.verdict(), doubts).word(language),
+        parts.join(", ")
+    )
 }

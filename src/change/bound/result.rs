@@ -38,6 +38,8 @@ pub(super) struct Notes {
     pub crashes: Translated,
     /// The faults that struck in no run.
     pub missed: Translated,
+    /// A trial that a recommended value fails.
+    pub failed_trial: Translated,
     /// The reason why there is no repair.
     pub remark: Translated,
     /// The verdict of the first value whose outcome is unknown.

@@ -16,8 +16,10 @@ use crate::base::value::Millis;
 use crate::change::edits::{Offer, OfferKind, OfferSearch};
 use crate::language;
 use crate::model::program::{RESTART_DEFAULT, Scenario};
+use crate::search::{CheckLimits, CheckOptions, Doubt, failed_trial};
 use crate::search::{DesignCheck, Horizon, Timing, TimingPlan};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// Work after which no further value is tried, in the units of [`crate::search::Search::advance`].
 const VALUES_WORK_MAX: u64 = crate::base::limits::BOUND_WORK;
@@ -58,6 +60,10 @@ pub struct BoundSearch {
     remainder: Option<Witness>,
     repairs: Option<OfferSearch>,
     help: Option<Offer>,
+    /// The whole checks of the recommended values that are left.
+    recommended: Vec<(i64, DesignCheck)>,
+    /// A recommended value, and a trial that it fails.
+    failed_trial: Option<(i64, Doubt)>,
     stage: BoundStage,
     /// The limit of work kept a value from being tried.
     is_cut: bool,
@@ -68,6 +74,7 @@ pub struct BoundSearch {
 enum BoundStage {
     Values,
     Reasons,
+    Trials,
     Repairs,
     Help,
     Over,
@@ -100,6 +107,8 @@ impl BoundSearch {
             remainder: None,
             repairs: None,
             help: None,
+            recommended: Vec::new(),
+            failed_trial: None,
             stage: BoundStage::Values,
             is_cut: false,
             work: 0,
@@ -146,8 +155,9 @@ impl BoundSearch {
             BoundStage::Reasons => {
                 let asked = self.find_reasons();
                 self.within(BOUND_REASONS_WORK, asked)?;
-                self.start_repairs();
+                self.start_trials();
             }
+            BoundStage::Trials => self.continue_trials(work),
             BoundStage::Repairs => {
                 if self.repairs.as_mut().is_none_or(|search| search.advance(work)) {
                     self.stage = BoundStage::Help;
@@ -256,6 +266,38 @@ impl BoundSearch {
             self.reasons.insert(key, found);
         }
         Ok(())
+    }
+
+    /// Plans the whole check of each value at which a range that holds ends, or else of the value in the text.
+    fn start_trials(&mut self) {
+        let bound = self.bound();
+        let borders = bound.rows.last().into_iter().flat_map(|row| &row.borders);
+        let ends = borders.filter_map(|border| Some(border.sides()?.0.value));
+        let mut values = Vec::from_iter(ends);
+        if values.is_empty() && bound.own == Outcome::Holds {
+            values.extend(self.number.value);
+        }
+        for value in values {
+            let text = self.number.with_value(&self.text, value);
+            let Some(scenario) = language::parse_if_valid(&text) else {
+                continue;
+            };
+            let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+            let options = CheckOptions::with_foreign_faults(&faults);
+            let check = DesignCheck::of(&text, &Rc::new(scenario), options, CheckLimits::QUICK);
+            self.recommended.push((value, check));
+        }
+        self.stage = BoundStage::Trials;
+    }
+
+    fn continue_trials(&mut self, work: u64) {
+        let Some((value, check)) = self.recommended.last_mut().filter(|_| self.failed_trial.is_none()) else {
+            return self.start_repairs();
+        };
+        if check.advance(work) {
+            self.failed_trial = failed_trial(&check.doubts()).map(|trial| (*value, trial.clone()));
+            self.recommended.pop();
+        }
     }
 
     /// If no value holds, starts the repair search at the best value.

@@ -63,6 +63,7 @@ impl Bound {
                 .doubt
                 .map(|verdict| texts::bound_doubt(language, verdict.slug()).to_owned()),
         );
+        sentences.push(self.notes.failed_trial.get(language).to_owned());
         if self.state == BoundState::OutOfWork {
             sentences.push(texts::bound_out_of_work(language).to_owned());
         }

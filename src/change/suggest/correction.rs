@@ -7,6 +7,7 @@ use super::observed::Observed;
 use super::written::expr_text;
 use crate::base::limits::UNDISTURBED_EVENTS;
 use crate::base::sorting::SharedSort;
+use crate::base::texts::{self, Language};
 use crate::engine::simulation::end_of;
 use crate::engine::simulation::trace::Ended;
 use crate::judge::verdict::{Verdict, assess, judge};
@@ -25,9 +26,19 @@ pub struct BrokenPromise {
     pub line: u32,
     /// A promise that the undisturbed run keeps, as one line to replace this one with. `None`: the program is at fault, not the promise.
     pub correction: Option<String>,
+    /// The correction turns the promise round.
+    pub is_swapped: bool,
 }
 
 impl BrokenPromise {
+    /// `line` is that of the promise as the reader counts it.
+    pub fn sentence(&self, line: u32, language: Language) -> String {
+        match self.is_swapped {
+            true => texts::promise_sides_swapped(language, &line),
+            false => texts::broken_without_fault(language, &line),
+        }
+    }
+
     /// Returns the text with the corrected promise.
     pub fn corrected(&self, text: &str) -> Option<String> {
         let correction = self.correction.as_ref()?;
@@ -60,17 +71,19 @@ pub fn broken_without_fault(text: &str) -> Vec<BrokenPromise> {
     };
     let broken = broken.into_iter().map(|(promise, kind)| {
         let candidates = candidates(text, &scenario, &flow, promise, kind);
+        let kept = candidates.into_iter().find(|(line, _)| is_kept(promise, line));
         BrokenPromise {
             promise,
             line: scenario.promises[promise].line,
-            correction: candidates.into_iter().find(|line| is_kept(promise, line)),
+            is_swapped: kept.as_ref().is_some_and(|(_, is_swapped)| *is_swapped),
+            correction: kept.map(|(line, _)| line),
         }
     });
     broken.collect()
 }
 
-/// Returns promises that may have been meant, as lines.
-fn candidates(text: &str, scenario: &Scenario, flow: &Flow, promise: usize, kind: FindingKind) -> Vec<String> {
+/// Returns promises that may have been meant, as lines, and whether each has the sides swapped.
+fn candidates(text: &str, scenario: &Scenario, flow: &Flow, promise: usize, kind: FindingKind) -> Vec<(String, bool)> {
     let promise = &scenario.promises[promise];
     let PromiseKind::Each { effect, cause, .. } = &promise.kind else {
         return Vec::new();
@@ -103,12 +116,12 @@ fn candidates(text: &str, scenario: &Scenario, flow: &Flow, promise: usize, kind
             .replace("cause.", "effect.")
             .replace('\0', "cause.");
         let turned = std::iter::once(swapped).chain(keys(cause.relation, effect.relation));
-        lines.extend(turned.map(|key| format!("{count} {causes} for each {effects} matching {key}")));
+        lines.extend(turned.map(|key| (format!("{count} {causes} for each {effects} matching {key}"), true)));
     }
     let others = keys(effect.relation, cause.relation)
         .into_iter()
         .filter(|key| key != matching);
-    lines.extend(others.map(|key| format!("{count} {effects} for each {causes} matching {key}")));
+    lines.extend(others.map(|key| (format!("{count} {effects} for each {causes} matching {key}"), false)));
     lines
 }
 

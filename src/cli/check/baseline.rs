@@ -3,8 +3,8 @@
 //! A problem of a scenario is recognised by its file, scenario, kind, promise and fault. Its line may change. In a diagram the last
 //! three follow from prose and position, so there each known problem hides the one problem that is most like it.
 //!
-//! A further step in a known stretch of crash points is not new; a further broken promise is. A doubt is recognised by its file, scenario,
-//! kind and subject. A diagram that gains an arrow and rewords others in one change needs a new baseline.
+//! A further step in a known stretch of crash points is not new; a further broken promise is. A doubt, and a trial that fails, is
+//! recognised by its file, scenario, kind and subject. A diagram that gains an arrow and rewords others in one change needs a new baseline.
 
 use super::documents::{LineRemark, SourceFile};
 use super::paths::{is_same_file, normalised};
@@ -15,9 +15,13 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-/// Each problem, with the index of its finding in the report.
 #[derive(Debug, Default)]
-pub struct Baseline(Vec<(usize, ProblemKey)>);
+pub struct Baseline {
+    /// Each problem, with the index of its finding in the report.
+    problems: Vec<(usize, ProblemKey)>,
+    /// The file of each draft.
+    drafts: Vec<PathBuf>,
+}
 
 /// The result of comparing a check with its baseline.
 pub struct BaselineUse {
@@ -40,6 +44,8 @@ struct ProblemKey {
     /// Empty for a scenario, and in a baseline of release 7147834.
     identity: String,
     wording: String,
+    /// A trial that fails, or a doubt of a report that did not tell these from other doubts.
+    may_be_failed_trial: bool,
 }
 
 /// Tests whether a known problem (left) is a present one of a diagram, the strictest first.
@@ -69,6 +75,7 @@ impl ProblemKey {
             line: problem.line.into(),
             identity: scenario.identity(problem).unwrap_or_default(),
             wording: (scenario.diagram.as_ref()).map_or_else(String::new, |diagram| diagram.wording.clone()),
+            may_be_failed_trial: problem.trial().is_some(),
         }
     }
 
@@ -84,12 +91,22 @@ impl ProblemKey {
             line: problem.get("line").and_then(Value::as_u64).unwrap_or(0),
             identity: text("identity").unwrap_or_default(),
             wording: text("wording").unwrap_or_default(),
+            may_be_failed_trial: false,
         })
     }
 
     fn parse_doubt(doubt: &Value) -> Option<ProblemKey> {
-        let words = json!({ "kind": ProblemKind::Doubt.name(), "promise": doubt.get("subject")?, "fault": doubt.get("kind")?, "line": doubt.get("line") });
-        ProblemKey::parse(doubt, &words)
+        let verdict = doubt.get("verdict");
+        let words = json!({
+            "kind": verdict.and_then(Value::as_str).unwrap_or(ProblemKind::Doubt.name()),
+            "promise": doubt.get("subject")?,
+            "fault": doubt.get("kind")?,
+            "line": doubt.get("line"),
+        });
+        Some(ProblemKey {
+            may_be_failed_trial: verdict.is_none() && doubt["allow"].is_null(),
+            ..ProblemKey::parse(doubt, &words)?
+        })
     }
 
     fn has_words_of(&self, other: &ProblemKey) -> bool {
@@ -97,7 +114,8 @@ impl ProblemKey {
     }
 
     fn is_comparable(&self, other: &ProblemKey) -> bool {
-        self.kind == other.kind && is_same_file(&self.file, &other.file)
+        let is_same_kind = self.kind == other.kind || self.may_be_failed_trial && other.may_be_failed_trial;
+        is_same_kind && is_same_file(&self.file, &other.file)
     }
 }
 
@@ -115,7 +133,12 @@ impl Baseline {
         let report: Value = serde_json::from_str(&text).map_err(|error| invalid(error.to_string()))?;
         let findings = report.get("findings").and_then(Value::as_array);
         let known = findings.and_then(|findings| {
-            let keys = findings.iter().enumerate().flat_map(|(index, finding)| {
+            // A trial that fails stands among the doubts, too.
+            let of_crashes = findings
+                .iter()
+                .enumerate()
+                .filter(|(_, finding)| finding.get("trial").is_none());
+            let keys = of_crashes.flat_map(|(index, finding)| {
                 let others = finding
                     .get("same_cause")
                     .and_then(Value::as_array)
@@ -130,9 +153,21 @@ impl Baseline {
             keys.chain(doubts.map(|(index, doubt)| Some((index, ProblemKey::parse_doubt(doubt)?))))
                 .collect()
         });
-        known
-            .map(Baseline)
-            .ok_or_else(|| invalid("`findings` is missing or incomplete".to_owned()))
+        let problems = known.ok_or_else(|| invalid("`findings` is missing or incomplete".to_owned()))?;
+        // A report of release 7147834 has no list of drafts.
+        let drafts = report.get("drafts").unwrap_or(&report["findings"]).as_array();
+        let files = drafts.into_iter().flatten().filter_map(|draft| draft["file"].as_str());
+        Ok(Baseline {
+            problems,
+            drafts: files.map(normalised).collect(),
+        })
+    }
+
+    /// Uses up a known draft of this file, if there is one.
+    pub fn take_draft(&mut self, file: &SourceFile) -> bool {
+        let name = normalised(&file.name);
+        let known = self.drafts.iter().position(|known| is_same_file(known, &name));
+        known.map(|index| self.drafts.swap_remove(index)).is_some()
     }
 
     /// Removes the known problems. An error of the text is never known: nothing was checked.
@@ -146,7 +181,7 @@ impl Baseline {
             let is_same =
                 |own: &ProblemKey| own.scenario == key.scenario && own.has_words_of(&key) && own.is_comparable(&key);
             pairs.extend(
-                self.0
+                self.problems
                     .iter()
                     .filter(|(_, own)| is_same(own))
                     .map(|(entry, _)| (index, *entry)),
@@ -163,7 +198,10 @@ impl Baseline {
             let cause = |problem: &CheckProblem| (problem.kind, problem.cause.clone(), problem.promise.clone());
             let causes: BTreeSet<_> = removed.iter().filter(|own| !own.cause.is_empty()).map(cause).collect();
             scenario.problems.retain(|problem| !causes.contains(&cause(problem)));
-            let doubts = removed.iter().filter(|problem| problem.doubt.is_some()).count();
+            let doubts = removed
+                .iter()
+                .filter(|problem| problem.kind == ProblemKind::Doubt)
+                .count();
             result.known_doubts += doubts;
             result.known += before - scenario.findings().len() - doubts;
         }
@@ -172,7 +210,7 @@ impl Baseline {
 
     /// Returns the index of each problem that is paired with a known one, and that of the known finding.
     fn most_alike(&self, found: &[(usize, ProblemKey)]) -> Vec<(usize, usize)> {
-        let mut unpaired: Vec<&(usize, ProblemKey)> = self.0.iter().collect();
+        let mut unpaired: Vec<&(usize, ProblemKey)> = self.problems.iter().collect();
         let mut paired = BTreeMap::new();
         for is_like in LIKENESSES {
             for (index, key) in found {
@@ -204,7 +242,7 @@ impl Baseline {
         };
         let mut gone: BTreeMap<(&Path, &str, &str), (u64, BTreeSet<usize>)> = BTreeMap::new();
         let never_hidden = [ProblemKind::Draft, ProblemKind::Invalid, ProblemKind::Unread].map(ProblemKind::name);
-        for (entry, key) in &self.0 {
+        for (entry, key) in &self.problems {
             if !used.contains(entry) && !never_hidden.contains(&&*key.kind) && was_checked(key) {
                 let group = gone.entry((&key.file, &key.scenario, &key.kind));
                 group.or_insert((key.line, BTreeSet::new())).1.insert(*entry);
@@ -213,7 +251,7 @@ impl Baseline {
         let remarks = gone.iter().map(|((file, scenario, kind), (line, entries))| {
             let subject = match entries.len() {
                 _ if *kind == ProblemKind::Doubt.name() => {
-                    let gone = self.0.iter().filter(|(entry, _)| entries.contains(entry));
+                    let gone = self.problems.iter().filter(|(entry, _)| entries.contains(entry));
                     let subjects = Vec::from_iter(gone.map(|(_, key)| &*key.promise)).join("`, `");
                     format!("the doubt of {scenario} about `{subjects}` is gone")
                 }

@@ -63,6 +63,13 @@ impl<'t> FileRegion<'t> {
         (self.first - 1..self.end()).contains(&found.line)
     }
 
+    /// True if it has at most the first and last line of a diagram, and is not skipped.
+    pub fn is_empty(self) -> bool {
+        let is_frame =
+            |line: &str| ["@startuml", "@enduml", "sequenceDiagram"].contains(&first_word(line)) && !is_message(line);
+        self.statements().all(|(_, line)| is_frame(line)) && !self.text.lines().any(is_skip_comment)
+    }
+
     pub fn is_annotated(self) -> bool {
         let addresses = |comment: &str| {
             comment
@@ -82,7 +89,7 @@ impl<'t> FileRegion<'t> {
         let is_outside = |(number, _): &(u32, &str)| !within.iter().any(|(first, end)| (first..end).contains(&number));
         let mut outside = self.statements().filter(is_outside);
         if self.text.lines().any(is_skip_comment) {
-            return within.is_empty().then_some(Found::LeftOut(LeftOut::Skipped));
+            return within.is_empty().then_some(file.left_out(LeftOut::Skipped));
         }
         if !within.is_empty() {
             let (line, _) = outside.find(|(_, line)| is_message(line))?;
@@ -102,7 +109,7 @@ impl<'t> FileRegion<'t> {
                     first,
                     "a sequence diagram begins with `sequenceDiagram` or `@startuml`.".to_owned(),
                 ),
-                None => Found::LeftOut(LeftOut::OtherKind),
+                None => file.left_out(LeftOut::OtherKind),
             },
         )
     }
@@ -123,9 +130,13 @@ fn comment(line: &str) -> Option<&str> {
     line.strip_prefix("%%").or_else(|| line.strip_prefix(['\'', '‘', '’']))
 }
 
-/// A reason may follow.
 fn is_skip_comment(line: &str) -> bool {
-    let comment = comment(line).unwrap_or_default().to_ascii_lowercase();
+    comment(line).is_some_and(says_skip)
+}
+
+/// A reason may follow.
+pub fn says_skip(comment: &str) -> bool {
+    let comment = comment.to_ascii_lowercase();
     comment.split_once(':').is_some_and(|(name, rest)| {
         let mut words = rest.trim_start().split(|letter: char| !letter.is_alphanumeric());
         name.trim() == "crashpoint" && words.next() == Some("skip")

@@ -9,11 +9,25 @@ use crate::import::{
 };
 use crate::language::input::FencedBlock;
 
+const EMPTY: &str = "this file has no diagram. Write one, or leave the file out with the comment `crashpoint: skip`.";
+
+/// Which diagrams of a file are checked.
+#[derive(Clone, Copy)]
+pub struct DiagramChoice {
+    pub only_annotated: bool,
+    /// The user has named the file, and it holds nothing but diagrams.
+    pub is_named: bool,
+}
+
 /// Returns the diagrams of a `.mmd` or `.puml` file.
-pub fn of_file(file: &SourceFile, text: &str, only_annotated: bool) -> Vec<Found> {
-    let found = read(file, text, &[FileRegion { first: 1, text }], only_annotated);
+pub fn of_file(file: &SourceFile, text: &str, choice: DiagramChoice) -> Vec<Found> {
+    let whole = FileRegion { first: 1, text };
+    if whole.is_empty() {
+        return vec![file.unread(1, EMPTY.to_owned())];
+    }
+    let found = read(file, text, &[whole], choice);
     match arrows_alone(text) {
-        Some(diagram) if matches!(found.as_slice(), [Found::Unread(..)]) => of_diagram(file, &diagram, 1),
+        Some(diagram) if matches!(found.as_slice(), [Found::Unread(..)]) => of_diagram(file, &diagram, 1, choice),
         _ => found,
     }
 }
@@ -25,14 +39,14 @@ fn arrows_alone(text: &str) -> Option<FoundDiagram<'_>> {
 }
 
 /// Returns the diagrams of a document with these blocks.
-pub fn of_prose(file: &SourceFile, text: &str, blocks: &[FencedBlock], only_annotated: bool) -> Vec<Found> {
+pub fn of_prose(file: &SourceFile, text: &str, blocks: &[FencedBlock], choice: DiagramChoice) -> Vec<Found> {
     let drawn = blocks.iter().filter(|block| block.is_diagram());
     let drawn: Vec<FileRegion<'_>> = drawn.map(FileRegion::of).collect();
-    read(file, text, &drawn, only_annotated)
+    read(file, text, &drawn, choice)
 }
 
 /// `regions` are the parts of the text that are meant as diagrams. Each must be accounted for, whatever the import finds in it.
-fn read(file: &SourceFile, text: &str, regions: &[FileRegion<'_>], only_annotated: bool) -> Vec<Found> {
+fn read(file: &SourceFile, text: &str, regions: &[FileRegion<'_>], choice: DiagramChoice) -> Vec<Found> {
     let lines: Vec<&str> = text.lines().collect();
     let mut declared = import::declared_diagrams(text);
     let (mut found, mut number) = (Vec::new(), 0);
@@ -42,9 +56,11 @@ fn read(file: &SourceFile, text: &str, regions: &[FileRegion<'_>], only_annotate
         let is_diagram = diagram_lines::is_diagram(diagram);
         if is_diagram {
             found.extend(match diagram_lines::is_skipped(diagram, &lines) {
-                true => vec![Found::LeftOut(LeftOut::Skipped)],
-                false if only_annotated && is_plain_sketch(diagram) => vec![Found::LeftOut(LeftOut::NotAnnotated)],
-                false => of_diagram(file, diagram, number),
+                true => vec![file.left_out(LeftOut::Skipped)],
+                false if choice.only_annotated && is_plain_sketch(diagram) => {
+                    vec![file.left_out(LeftOut::NotAnnotated)]
+                }
+                false => of_diagram(file, diagram, number, choice),
             });
         }
         is_diagram
@@ -52,8 +68,8 @@ fn read(file: &SourceFile, text: &str, regions: &[FileRegion<'_>], only_annotate
     for region in regions {
         found.extend(match region.remainder(file, &declared) {
             // A diagram in this region has been counted.
-            Some(Found::Unread(..)) if only_annotated && !region.is_annotated() => {
-                (!declared.iter().any(|diagram| region.has(diagram))).then_some(Found::LeftOut(LeftOut::NotAnnotated))
+            Some(Found::Unread(..)) if choice.only_annotated && !region.is_annotated() => {
+                (!declared.iter().any(|diagram| region.has(diagram))).then_some(file.left_out(LeftOut::NotAnnotated))
             }
             remainder => remainder,
         });
@@ -68,10 +84,11 @@ fn is_plain_sketch(found: &FoundDiagram<'_>) -> bool {
     !is_annotated && ExactForm::of(&diagram).is_none() && !diagram_lines::is_of_other_kind(found, &diagram)
 }
 
-fn of_diagram(file: &SourceFile, found: &FoundDiagram<'_>, number: usize) -> Vec<Found> {
+fn of_diagram(file: &SourceFile, found: &FoundDiagram<'_>, number: usize, choice: DiagramChoice) -> Vec<Found> {
     let diagram = found.read();
+    let must_be_confirmed = choice.is_named || FileRegion::of_diagram(found).is_annotated();
     if diagram_lines::is_of_other_kind(found, &diagram) {
-        return vec![Found::LeftOut(LeftOut::OtherKind)];
+        return vec![file.left_out(LeftOut::OtherKind)];
     }
     let mut unread: Vec<LineRemark> = diagram.unread.iter().map(unread_remark).collect();
     unread.extend(diagram_lines::includes_among_arrows(found, &diagram));
@@ -88,6 +105,7 @@ fn of_diagram(file: &SourceFile, found: &FoundDiagram<'_>, number: usize) -> Vec
                 assumptions,
                 identity,
                 guesses,
+                must_be_confirmed,
             }),
         })
     };
@@ -109,9 +127,10 @@ fn of_diagram(file: &SourceFile, found: &FoundDiagram<'_>, number: usize) -> Vec
         )];
     }
     if !import.stores_something {
-        return without_store(file, found.line, &import);
+        return without_store(file, found.line, &import, must_be_confirmed);
     }
-    let mut all = Vec::from_iter(left_out_lines(file, &import));
+    let note = left_out_lines(file, &import);
+    let mut all = note.map_or_else(Vec::new, |note| vec![note, file.left_out(LeftOut::Lines)]);
     all.push(scenario(
         &import.text,
         import.sources.clone(),
@@ -134,8 +153,8 @@ fn unread_remark(unread: &UnreadLine) -> LineRemark {
 }
 
 /// A diagram that stores nothing is not checked. Each guess about a party, an arrow or a block could change that.
-fn without_store(file: &SourceFile, line: u32, import: &Import) -> Vec<Found> {
-    let mut found = vec![Found::LeftOut(LeftOut::StoresNothing)];
+fn without_store(file: &SourceFile, line: u32, import: &Import, must_be_confirmed: bool) -> Vec<Found> {
+    let mut found = vec![file.left_out(LeftOut::StoresNothing)];
     let is_user = |party: usize| {
         let row = import.table.row(RowId::Party(party));
         row.is_some_and(|row| row.state != RowState::Guess && row.meaning == "user")
@@ -156,6 +175,7 @@ fn without_store(file: &SourceFile, line: u32, import: &Import) -> Vec<Found> {
             file: file.clone(),
             line,
             guesses: open_guesses(import),
+            must_be_confirmed,
         });
     }
     found

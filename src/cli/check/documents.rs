@@ -36,7 +36,10 @@ pub enum LeftOut {
     NotAnnotated,
     StoresNothing,
     OtherKind,
-    UnmarkedBlock,
+    SkippedBlock,
+    OtherLanguage,
+    /// Some lines of a diagram that is checked.
+    Lines,
 }
 
 /// A part of a file.
@@ -44,12 +47,13 @@ pub enum Found {
     Scenario(CheckedDocument),
     /// A file or diagram that was not read completely. It is not judged: the verdict could be wrong either way.
     Unread(SourceFile, Vec<LineRemark>),
-    LeftOut(LeftOut),
+    LeftOut(SourceFile, LeftOut),
     /// A diagram that stores nothing if its guesses are right.
     GuessedEmpty {
         file: SourceFile,
         line: u32,
         guesses: Vec<String>,
+        must_be_confirmed: bool,
     },
     Note(SourceFile, LineRemark),
 }
@@ -76,6 +80,10 @@ impl SourceFile {
 
     pub fn note(&self, line: u32, text: String) -> Found {
         Found::Note(self.clone(), LineRemark { line, text })
+    }
+
+    pub fn left_out(&self, reason: LeftOut) -> Found {
+        Found::LeftOut(self.clone(), reason)
     }
 
     pub fn scenarios(&self, parts: Vec<ScenarioPart>) -> Vec<Found> {
@@ -116,6 +124,8 @@ pub struct DiagramOrigin {
     pub identity: DiagramIdentity,
     /// The guesses that are not confirmed, each with its line.
     pub guesses: Vec<String>,
+    /// Somebody meant it to be checked: it is annotated, or its file was named.
+    pub must_be_confirmed: bool,
 }
 
 impl DiagramOrigin {

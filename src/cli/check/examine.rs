@@ -8,6 +8,7 @@ use super::problem::{CheckProblem, ExaminedScenario, ProblemKind};
 use crate::base::limits::{CHECK_EVENTS, CHECK_WORK, QUICK_CHECK_WORK};
 use crate::base::texts::{self, Language};
 use crate::base::value::Millis;
+use crate::change::suggest;
 use crate::cli::crash_points::{SharedSweep, crash_at, endless, short_sweep};
 use crate::cli::doubts::{self, DoubtReport};
 use crate::cli::event_limit::default_limit;
@@ -22,11 +23,11 @@ use crate::judge::verdict::{self, Assessment, Finding, Note, Verdict};
 use crate::judge::why::{Explainer, Explanation};
 use crate::language::outline::Outline;
 use crate::model::draft::Draft;
-use crate::model::program::{Fault, Point, Scenario, Side, settings};
+use crate::model::program::{Fault, FindingKind, Point, Scenario, Side, settings};
 use crate::search::deciding_defaults::DecidingDefaults;
 use crate::search::{
-    Assumption, DesignResult, Doubt, ShortSweep, database_assumptions, events_with_fault, is_slow_to_sweep,
-    kept_in_sweeps, misleading_spellings,
+    Assumption, DesignResult, Doubt, ShortSweep, TrialFailure, database_assumptions, events_with_fault,
+    is_slow_to_sweep, kept_in_sweeps, misleading_spellings,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -41,6 +42,7 @@ pub fn examine(document: &CheckedDocument, chosen_limit: Option<u32>, workers: &
     let read = load::read(&document.text);
     let mut examination = Examination::new(document);
     let (mut id, mut notes, mut assumed) = (String::new(), Vec::new(), Vec::new());
+    let mut has_lines_left_out = false;
     match read {
         Ok(scenario) => {
             id = scenario.id.to_string();
@@ -49,6 +51,7 @@ pub fn examine(document: &CheckedDocument, chosen_limit: Option<u32>, workers: &
                 text: describe::note(note, LANGUAGE),
             }));
             let skipped = describe::skipped_parts(&scenario, document.lines_before, LANGUAGE);
+            has_lines_left_out = !skipped.is_empty();
             notes.extend(skipped.into_iter().map(|(line, text)| LineRemark { line, text }));
             let length = examination.examine(&scenario, chosen_limit, workers);
             notes.extend(at_parties(
@@ -93,6 +96,8 @@ pub fn examine(document: &CheckedDocument, chosen_limit: Option<u32>, workers: &
             .iter()
             .flat_map(|origin| origin.guesses.clone())
             .collect(),
+        must_be_confirmed: document.origin.as_ref().is_some_and(|origin| origin.must_be_confirmed),
+        has_lines_left_out,
         tried: examination.tried,
         unfinished: examination.unfinished,
         problems: examination.problems,
@@ -116,7 +121,7 @@ pub fn swept(
         examination.unknown_points(crashes, Verdict::Healthy);
     }
     examination.problems.sort_by_key(CheckProblem::rank);
-    examination.add_doubts(doubts);
+    examination.add_doubts(scenario, doubts);
     ExaminedScenario {
         problems: examination.problems,
         ..ExaminedScenario::without_run(&document.file)
@@ -211,7 +216,7 @@ impl<'a> Examination<'a> {
                 let line = scenario.faults.first().map_or(1, |fault| fault.line);
                 self.add(line, CheckProblem::new(ProblemKind::NOTHING_PROMISED, message));
             }
-            self.add_doubts(&result.doubts);
+            self.add_doubts(scenario, &result.doubts);
         } else {
             let assumed = database_assumptions(&self.document.text, &scenario.program, LANGUAGE);
             remarks.extend(assumed.into_iter().map(|sentence| (1, sentence)));
@@ -231,18 +236,53 @@ impl<'a> Examination<'a> {
         remarks.into_iter().map(remark).collect()
     }
 
-    fn add_doubts(&mut self, doubts: &[Doubt]) {
-        for doubt in DoubtReport::all(doubts, LANGUAGE) {
-            let problem = CheckProblem::new(ProblemKind::Doubt, format!("doubt: {}", doubt.message));
+    /// A trial that fails is a finding, unless the text expects it.
+    fn add_doubts(&mut self, scenario: &Scenario, doubts: &[Doubt]) {
+        for (doubt, report) in doubts.iter().zip(DoubtReport::all(doubts, LANGUAGE)) {
+            let problem = match &doubt.failure {
+                Some(failure) if is_expected(scenario, failure) => continue,
+                Some(failure) => {
+                    let verdict = Verdict::Broken(failure.kind);
+                    let word = verdict.word(LANGUAGE).to_lowercase();
+                    let message = format!("{word} {}", report.message.replacen("If", "if", 1));
+                    CheckProblem {
+                        fault: report.fault.clone().unwrap_or_default(),
+                        subject: (failure.finding.as_ref())
+                            .map(|finding| verdict::subject_label(&finding.subject, &scenario.program))
+                            .unwrap_or_default(),
+                        promise: self.promise_line(scenario, failure).map(|line| self.promise(line)),
+                        ..CheckProblem::new(ProblemKind::Verdict(verdict), message)
+                    }
+                }
+                None => CheckProblem::new(ProblemKind::Doubt, format!("doubt: {}", report.message)),
+            };
             self.add(
-                doubt.line,
+                report.line,
                 CheckProblem {
-                    why: doubt.next_steps().join(" "),
-                    doubt: Some(doubt),
+                    why: report.next_steps().join(" "),
+                    doubt: Some(report),
                     ..problem
                 },
             );
         }
+    }
+
+    /// The text of a trial can have further lines, and fewer promises.
+    fn promise_line(&self, scenario: &Scenario, failure: &TrialFailure) -> Option<u32> {
+        let lines = Vec::from_iter(scenario.promises.iter().map(|promise| promise.line));
+        let later = lines.get(failure.finding.as_ref()?.promise..)?;
+        let same = later
+            .iter()
+            .find(|line| self.document.line(**line).trim() == failure.promise);
+        same.or(later.first()).copied()
+    }
+
+    /// The place in the file and the text of the promise in a line.
+    fn promise(&self, line: u32) -> (u32, String) {
+        (
+            self.document.place(line, 1).0,
+            self.document.line(line).trim().to_owned(),
+        )
     }
 
     /// Returns the length of the run as written.
@@ -284,6 +324,12 @@ impl<'a> Examination<'a> {
             self.unknown_points(&crashes, assessment.verdict);
             let may_pass = self.problems.is_empty() && swept.is_empty() && self.short_sweep.is_none();
             self.result = may_pass.then(|| crashes.check(&self.document.text, QUICK_CHECK_WORK).result());
+            let failures = self
+                .result
+                .iter()
+                .flat_map(|result| &result.doubts)
+                .flat_map(|doubt| &doubt.failure);
+            swept.extend(failures.filter_map(|failure| failure.finding.as_deref().cloned()));
         } else if assessment.verdict != Verdict::Unknown
             && (self.problems.is_empty() || repeated_work(scenario, &without).is_empty())
         {
@@ -347,8 +393,22 @@ impl<'a> Examination<'a> {
             };
             let mut problem = self.problem(scenario, finding, explanation.as_ref(), &when);
             problem.why += &repeated_work(scenario, trace);
+            problem.why += &self.swapped_sides(finding);
             self.add(fault_line.unwrap_or(finding.line), problem);
         }
+    }
+
+    /// Says, after a space, that the promise of a finding has its sides swapped. Mostly empty.
+    fn swapped_sides(&self, finding: &Finding) -> String {
+        if finding.kind != FindingKind::Phantom || self.document.origin.is_some() {
+            return String::new();
+        }
+        let mut broken = suggest::broken_without_fault(&self.document.text).into_iter();
+        let swapped = broken.find(|own| own.is_swapped && own.promise == finding.promise);
+        swapped.map_or_else(String::new, |own| {
+            let sentence = own.sentence(self.document.place(own.line, 1).0, LANGUAGE);
+            format!(" {sentence} Write `{}`.", own.correction.unwrap_or_default())
+        })
     }
 
     /// Reports what crashes break that was not reported before.
@@ -462,10 +522,7 @@ impl<'a> Examination<'a> {
             why: explanation
                 .map(|own| own.conclusion(&scenario.program, LANGUAGE))
                 .unwrap_or_default(),
-            promise: Some((
-                self.document.place(finding.line, 1).0,
-                self.document.line(finding.line).trim().to_owned(),
-            )),
+            promise: Some(self.promise(finding.line)),
             ..CheckProblem::new(ProblemKind::Verdict(verdict), format!("{word} {when}: {sentence}"))
         }
     }
@@ -486,6 +543,11 @@ impl<'a> Examination<'a> {
             ..problem
         });
     }
+}
+
+fn is_expected(scenario: &Scenario, failure: &TrialFailure) -> bool {
+    let finding = failure.finding.as_ref();
+    finding.is_some_and(|finding| scenario.expected.iter().any(|expected| finding.meets(expected)))
 }
 
 /// The sentence on what an endless run repeats, after a space. Empty for any other run.

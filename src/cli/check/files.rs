@@ -1,4 +1,4 @@
-//! Finds the files of a check. Each file or folder that it passes over is counted, and each that it cannot open is reported.
+//! Finds the files of a check. Each file or folder that it passes over is named, and each that it cannot open is reported.
 
 use super::ignoring::IgnoreRules;
 use crate::cli::CliError;
@@ -10,8 +10,8 @@ use std::{fs, io};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileKind {
     Scenario,
-    /// Markdown or AsciiDoc.
-    Prose,
+    Markdown,
+    AsciiDoc,
     Diagram,
     StandardInput,
 }
@@ -21,7 +21,8 @@ impl FileKind {
         match path.extension()?.to_str()?.to_ascii_lowercase().as_str() {
             "crash" => Some(FileKind::Scenario),
             "mmd" | "mermaid" | "puml" | "plantuml" | "pu" => Some(FileKind::Diagram),
-            "md" | "markdown" | "mdx" | "qmd" | "adoc" | "asciidoc" => Some(FileKind::Prose),
+            "md" | "markdown" | "mdx" | "qmd" => Some(FileKind::Markdown),
+            "adoc" | "asciidoc" => Some(FileKind::AsciiDoc),
             _ => None,
         }
     }
@@ -48,8 +49,8 @@ impl FoundFile {
 pub struct FileListing {
     pub files: Vec<FoundFile>,
     pub is_folder: bool,
-    /// Number of files and folders that are hidden, foreign, or named in a `.gitignore`.
-    pub ignored: usize,
+    /// The files and folders that are hidden, foreign, or named in a `.gitignore`.
+    pub ignored: Vec<String>,
     /// Real paths of the folders and files so far: symbolic links can lead to one twice, or form a circle.
     visited: BTreeSet<PathBuf>,
 }
@@ -116,7 +117,7 @@ impl FileListing {
                 continue;
             }
             if rules.ignore(&path, is_folder) {
-                self.ignored += 1;
+                self.ignored.push(file_name(&path));
             } else if is(fs::FileType::is_symlink) {
                 links.push((path, rules.clone()));
             } else {

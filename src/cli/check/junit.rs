@@ -4,6 +4,8 @@ use super::problem::{CheckProblem, ExaminedScenario};
 use crate::export::share::xml::escaped as xml;
 use std::io::{self, Write};
 
+const AS_WRITTEN: &str = "as written";
+
 /// Prints a test suite for each scenario, with a test for the text as written and one for each crash point.
 pub fn junit(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Result<()> {
     writeln!(
@@ -16,11 +18,21 @@ pub fn junit(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Result<
         } else {
             &scenario.id
         };
-        let written = [String::new()];
-        let tests: Vec<(&String, Vec<&CheckProblem>)> = (written.iter().chain(&scenario.tried))
-            .map(|fault| {
-                let own = scenario.problems.iter().filter(|problem| problem.fault == *fault);
-                (fault, own.collect())
+        let mut names = [&[AS_WRITTEN.to_owned()], &scenario.tried[..]].concat();
+        for trial in scenario
+            .problems
+            .iter()
+            .filter(|problem| problem.trial().is_some())
+            .map(test_name)
+        {
+            if !names.contains(&trial) {
+                names.push(trial);
+            }
+        }
+        let tests: Vec<(&String, Vec<&CheckProblem>)> = (names.iter())
+            .map(|name| {
+                let own = scenario.problems.iter().filter(|problem| test_name(problem) == *name);
+                (name, own.collect())
             })
             .collect();
         let failed = tests.iter().filter(|(_, problems)| !problems.is_empty()).count();
@@ -31,8 +43,8 @@ pub fn junit(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Result<
             xml(&scenario.file.name),
             tests.len()
         )?;
-        for (fault, problems) in tests {
-            test(out, scenario, fault, &problems)?;
+        for (name, problems) in tests {
+            test(out, scenario, name, &problems)?;
         }
         if let Some(draft) = scenario.draft_remark() {
             writeln!(out, "    <system-out>{}</system-out>", xml(&draft.text))?;
@@ -42,8 +54,17 @@ pub fn junit(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Result<
     writeln!(out, "</testsuites>")
 }
 
-fn test(out: &mut impl Write, scenario: &ExaminedScenario, fault: &str, problems: &[&CheckProblem]) -> io::Result<()> {
-    let name = if fault.is_empty() { "as written" } else { fault };
+/// "crash after Shop.commit.1", "lost-reply: lose reply Shop.call.1", or that of the run as written.
+fn test_name(problem: &CheckProblem) -> String {
+    match (problem.trial(), &*problem.fault) {
+        (Some(trial), "") => trial.kind.name().to_owned(),
+        (Some(trial), fault) => format!("{}: {fault}", trial.kind.name()),
+        (None, "") => AS_WRITTEN.to_owned(),
+        (None, fault) => fault.to_owned(),
+    }
+}
+
+fn test(out: &mut impl Write, scenario: &ExaminedScenario, name: &str, problems: &[&CheckProblem]) -> io::Result<()> {
     write!(
         out,
         "    <testcase classname=\"{}\" name=\"{}\"",

@@ -18,7 +18,7 @@ pub enum ProblemKind {
     Unread,
     /// An `expect` line that is not met.
     Expectation,
-    /// Guesses under `--confirmed`.
+    /// Guesses in a diagram that must be confirmed.
     Draft,
     /// It is a problem until it is set apart from the findings.
     Doubt,
@@ -62,6 +62,7 @@ pub struct CheckProblem {
     pub promise: Option<(u32, String)>,
     /// For an error of the text: its line with a caret, ready for standard output.
     pub excerpt: Option<String>,
+    /// Of a doubt, and of a finding that another trial than a single crash shows.
     pub doubt: Option<DoubtReport>,
 }
 
@@ -101,6 +102,11 @@ impl CheckProblem {
         }
     }
 
+    /// The trial that shows this finding, unless that is a single crash or the run as written.
+    pub fn trial(&self) -> Option<&DoubtReport> {
+        self.doubt.as_ref().filter(|doubt| doubt.verdict.is_some())
+    }
+
     /// True if the problem has prevented the check.
     pub fn is_unchecked(&self) -> bool {
         matches!(self.kind, ProblemKind::Invalid | ProblemKind::Unread)
@@ -137,6 +143,10 @@ pub struct ExaminedScenario {
     pub draft: Option<(u32, Draft)>,
     /// The open guesses of a draft, each with its line.
     pub guesses: Vec<String>,
+    /// As a draft it fails also without `--confirmed`.
+    pub must_be_confirmed: bool,
+    /// Parts of its text have no effect on the run, and a note says so.
+    pub has_lines_left_out: bool,
 }
 
 impl ExaminedScenario {
@@ -162,6 +172,7 @@ impl ExaminedScenario {
         ExaminedScenario {
             draft: Some((line, draft)),
             guesses: guesses.to_vec(),
+            must_be_confirmed: true,
             ..ExaminedScenario::without_run(file)
         }
     }
@@ -180,6 +191,8 @@ impl ExaminedScenario {
             assumed_answers: String::new(),
             draft: None,
             guesses: Vec::new(),
+            must_be_confirmed: false,
+            has_lines_left_out: false,
         }
     }
 
@@ -209,6 +222,11 @@ impl ExaminedScenario {
             self.problems
                 .extract_if(.., |problem| problem.kind == ProblemKind::Doubt),
         );
+    }
+
+    /// True for a draft without a finding, which says nothing about the design.
+    pub fn is_silent_draft(&self) -> bool {
+        self.draft.is_some() && self.problems.iter().all(|problem| problem.kind == ProblemKind::Doubt)
     }
 
     /// Makes a draft fail.

@@ -2,7 +2,7 @@
 
 use super::documents::{LineRemark, SourceFile};
 use super::findings::{CheckFinding, findings};
-use super::problem::{CheckProblem, ExaminedScenario};
+use super::problem::{CheckProblem, ExaminedScenario, ProblemKind};
 use super::sentences::{with_address, with_code};
 use crate::cli::doubts::DoubtReport;
 use crate::cli::terminal::{ERROR, STRONG, WARNING, painted, print_note};
@@ -114,33 +114,7 @@ pub fn markdown(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Resu
 
 /// Prints one object; its keys are a published format, and the format of a baseline.
 pub fn json(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Result<()> {
-    let findings: Vec<Value> = findings(examined).map(|finding| {
-let (scenario, problem) = (finding.scenario, finding.first);
-let other = |other: &&CheckProblem| {
-json!({ "line": other.line, "fault": other.fault, "promise": other.promise_text(), "identity": scenario.identity(other) })
-};
-            let promise = problem.promise.as_ref();
-            json!({
-                "file": scenario.file.name,
-                "line": problem.line,
-                "end_line": finding.end_line(),
-                "column": problem.column,
-                "scenario": scenario.id,
-                "level": level(problem),
-                "kind": problem.kind.name(),
-                "draft": scenario.draft.is_some(),
-                "fault": problem.fault,
-                "subject": problem.subject,
-                "message": problem.message,
-                "why": finding.reason(),
-                "promise": problem.promise_text(),
-                "promise_line": promise.map(|(line, _)| line),
-                "identity": scenario.identity(problem),
-                "wording": scenario.diagram.as_ref().map(|diagram| &diagram.wording),
-                "same_cause": finding.others.iter().map(other).collect::<Vec<Value>>(),
-            })
-        })
-        .collect();
+    let findings = Vec::from_iter(findings(examined).map(|finding| finding_as_json(&finding)));
     let mut report = json!({ "scenarios": examined.len(), "findings": findings, "doubts": doubts(examined), "drafts": drafts(examined) });
     let assuming = examined.iter().filter(|scenario| !scenario.assumed.is_empty());
     let assumed: Vec<Value> = assuming
@@ -163,6 +137,43 @@ json!({ "line": other.line, "fault": other.fault, "promise": other.promise_text(
     writeln!(out)
 }
 
+fn finding_as_json(finding: &CheckFinding<'_>) -> Value {
+    let (scenario, problem) = (finding.scenario, finding.first);
+    let other = |other: &&CheckProblem| {
+        json!({
+            "line": other.line,
+            "fault": other.fault,
+            "promise": other.promise_text(),
+            "identity": scenario.identity(other),
+        })
+    };
+    let mut entry = json!({
+        "file": scenario.file.name,
+        "line": problem.line,
+        "end_line": finding.end_line(),
+        "column": problem.column,
+        "scenario": scenario.id,
+        "level": level(problem),
+        "kind": problem.kind.name(),
+        "draft": scenario.draft.is_some(),
+        "fault": problem.fault,
+        "subject": problem.subject,
+        "message": problem.message,
+        "why": finding.reason(),
+        "promise": problem.promise_text(),
+        "promise_line": problem.promise.as_ref().map(|(line, _)| line),
+        "identity": scenario.identity(problem),
+        "wording": scenario.diagram.as_ref().map(|diagram| &diagram.wording),
+        "same_cause": finding.others.iter().map(other).collect::<Vec<Value>>(),
+    });
+    if let Some(trial) = problem.trial() {
+        entry["trial"] = json!(trial.kind);
+        entry["link"] = json!(trial.link);
+    }
+    entry
+}
+
+/// A trial that fails is a finding, and also stands here under its kind.
 fn doubts(examined: &[ExaminedScenario]) -> Vec<Value> {
     let entry = |scenario: &ExaminedScenario, problem: &CheckProblem| {
         let mut entry = json!(problem.doubt);
@@ -173,9 +184,10 @@ fn doubts(examined: &[ExaminedScenario]) -> Vec<Value> {
         entry["wording"] = json!(scenario.diagram.as_ref().map(|diagram| &diagram.wording));
         entry
     };
-    let all = examined
-        .iter()
-        .flat_map(|scenario| scenario.doubts.iter().map(move |doubt| entry(scenario, doubt)));
+    let all = examined.iter().flat_map(|scenario| {
+        let trials = scenario.problems.iter().filter(|problem| problem.trial().is_some());
+        trials.chain(&scenario.doubts).map(move |doubt| entry(scenario, doubt))
+    });
     all.collect()
 }
 
@@ -198,7 +210,7 @@ pub fn level(problem: &CheckProblem) -> &'static str {
 /// "2 new findings in 1 of 3 scenarios."
 fn summary(examined: &[ExaminedScenario]) -> String {
     let doubts = problems(examined)
-        .filter(|(_, problem)| problem.doubt.is_some())
+        .filter(|(_, problem)| problem.kind == ProblemKind::Doubt)
         .count();
     let counts = [(findings(examined).count() - doubts, "finding"), (doubts, "doubt")].into_iter();
     let counts = counts.filter(|(count, _)| *count > 0);

@@ -13,6 +13,7 @@ use crate::language::edit;
 use crate::model::draft::Draft;
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use crate::search::{CheckLimits, CheckOptions, CrashSweep, DesignCheck, Doubt, kept_in_sweeps};
+use crate::search::{failed_trial, reservation, with_trials};
 use std::rc::Rc;
 
 /// Work of all crashes, in the units of [`CrashSweep::advance`]: some seconds.
@@ -76,7 +77,7 @@ impl Answer {
     fn is_unproven(&self) -> bool {
         self.sweep
             .as_ref()
-            .is_none_or(|sweep| sweep.proves_little || !sweep.verdict().is_healthy())
+            .is_none_or(|sweep| sweep.proves_little || !with_trials(sweep.verdict(), &sweep.doubts).is_healthy())
     }
 
     /// Adds the worst crash to a text that has no crash or pause of its own.
@@ -89,12 +90,12 @@ impl Answer {
     }
 
     /// The smallest run that breaks a promise: if this one breaks none but a single crash would, the worst such crash takes the
-    /// place of the text's crashes and pauses.
+    /// place of the text's crashes and pauses. If only another trial breaks one, that is the run.
     pub fn with_breaking_crash(self, events_max: u32) -> Answer {
         let is_broken = matches!(self.assessment.verdict, Verdict::Broken(_));
-        let worst = self.worst_point().filter(|_| !is_broken);
-        let crashed = worst.and_then(|point| {
-            let text = with_only_crash(&self.text, Some(point));
+        let crashed = self.worst_point().map(|point| with_only_crash(&self.text, Some(point)));
+        let breaking = crashed.or_else(|| failed_trial(self.doubts())?.text.clone());
+        let crashed = breaking.filter(|_| !is_broken).and_then(|text| {
             let scenario = load::read(&text).ok()?;
             Some(Answer::judged(text, Rc::new(scenario), events_max))
         });
@@ -105,6 +106,11 @@ impl Answer {
             },
             None => self,
         }
+    }
+
+    /// The trial that fails, if this is its run.
+    fn shown_trial(&self) -> Option<&Doubt> {
+        failed_trial(self.doubts()).filter(|trial| trial.text.as_ref() == Some(&self.text))
     }
 
     fn worst_point(&self) -> Option<&Point> {
@@ -123,9 +129,11 @@ impl Answer {
         }
     }
 
-    /// True if this run, or a crash at one of the crash points, breaks a promise.
+    /// True if this run, a crash at one of the crash points, or another trial breaks a promise.
     pub fn can_break(&self) -> bool {
-        matches!(self.assessment.verdict, Verdict::Broken(_)) || self.worst_point().is_some()
+        matches!(self.assessment.verdict, Verdict::Broken(_))
+            || self.worst_point().is_some()
+            || failed_trial(self.doubts()).is_some()
     }
 
     pub fn faults(&self) -> Vec<Fault> {
@@ -137,11 +145,14 @@ impl Answer {
         Draft::of(&self.text)
     }
 
-    /// "Lost", "Draft · Lost", or "Healthy (with a doubt)".
+    /// "Lost", "Draft · Lost", "At risk", or "Healthy (with a doubt)".
     pub(super) fn word(&self, language: Language) -> String {
         let word = self.assessment.verdict.word(language);
         match self.draft() {
             Some(_) => format!("{} · {word}", Draft::word(language)),
+            None if self.is_reserved() && self.can_break() && self.scenario.faults.is_empty() => {
+                texts::at_risk(language).to_owned()
+            }
             None if self.is_reserved() && self.is_unproven() => {
                 format!("{word} ({})", texts::share_this_run_only(language))
             }
@@ -156,7 +167,11 @@ impl Answer {
         let doubts = self
             .doubts()
             .iter()
-            .map(|doubt| doubt.sentence(language).replace('`', ""));
+            .map(|doubt| match self.shown_trial() == Some(doubt) {
+                true => texts::share_trial_shown(language, &doubt.condition(language)),
+                false => doubt.sentence(language).to_owned(),
+            });
+        let doubts = doubts.map(|sentence| sentence.replace('`', ""));
         draft
             .into_iter()
             .chain(doubts)
@@ -176,7 +191,11 @@ impl Answer {
     }
 
     pub fn sentence(&self, language: Language) -> String {
-        self.assessment.sentence(&self.scenario, &self.faults(), language)
+        let sentence = self.assessment.sentence(&self.scenario, &self.faults(), language);
+        match self.can_break() {
+            true => verdict::beside_failure(&sentence, language),
+            false => sentence,
+        }
     }
 
     /// "1 order → 0 events"; empty if the promises count nothing.
@@ -220,12 +239,15 @@ impl Answer {
         let worst: Vec<&Finding> = sweep.points.iter().filter_map(|swept| swept.worst.as_deref()).collect();
         let broken = verdict::broken_points(&worst, &self.scenario.program, language);
         let hold = texts::crash_points_hold(language, &holding, &points);
-        format!("{}.", [vec![hold], broken].concat().join(", "))
+        let trial = failed_trial(&sweep.doubts).and_then(|_| reservation(&sweep.doubts, language));
+        format!("{}.", [vec![hold], broken, Vec::from_iter(trial)].concat().join(", "))
     }
 
     /// Names the faults that strike beside each crash of the sweep, if there are any.
     pub fn kept_faults(&self, language: Language) -> Option<String> {
-        let kept = kept_in_sweeps(&self.faults());
+        let of_trial = self.shown_trial().and_then(|trial| trial.fault.as_ref());
+        let mut kept = kept_in_sweeps(&self.faults());
+        kept.retain(|fault| Some(fault) != of_trial);
         let said: Vec<String> = kept
             .iter()
             .map(|fault| describe::fault(fault, &self.scenario.program, language))
@@ -237,7 +259,7 @@ impl Answer {
 impl HoldingDesign {
     /// The design, if it has crash points and holds at all of them.
     pub(super) fn checked(scenario: &Scenario, check: &DesignCheck, language: Language) -> Option<HoldingDesign> {
-        let points = check.count().filter(|_| check.verdict().is_healthy())?.points;
+        let points = check.count().filter(|_| check.result().verdict.is_healthy())?.points;
         (points > 0).then(|| HoldingDesign::new(scenario, points, language))
     }
 

@@ -9,7 +9,7 @@ use crate::catalog::scenarios::{self, Preset};
 use crate::change::edits::{Offer, OfferKind, OfferSearch};
 use crate::language::parse_if_valid;
 use crate::model::program::Scenario;
-use crate::search::{CheckStage, DesignCheck, DesignResult, KeptChecks, StagedCheck};
+use crate::search::{CheckLimits, CheckStage, DesignCheck, DesignResult, KeptChecks, StagedCheck, failed_trial};
 use std::rc::Rc;
 
 pub struct AnswerTask {
@@ -123,10 +123,10 @@ impl AnswerTask {
     }
 
     fn take_own(&mut self, check: &DesignCheck) {
-        if check.verdict().is_healthy() && self.answer.assessment.verdict.is_healthy() {
+        let result = check.result();
+        if result.verdict.is_healthy() && self.answer.assessment.verdict.is_healthy() {
             self.others.clear();
         }
-        let result = check.result();
         self.notes.assumptions = result.conditions_beside_doubts(self.language);
         self.result = Some(result);
         self.answer.sweep = check.to_sweep();
@@ -163,7 +163,13 @@ impl AnswerTask {
             }
             None if self.answer.can_break() => {
                 let Answer { text, scenario, .. } = &self.answer;
+                let has_only_trial =
+                    self.answer.assessment.verdict.is_healthy() && failed_trial(self.answer.doubts()).is_some();
                 let search = match &self.kept {
+                    kept if has_only_trial => {
+                        let kept = kept.clone().unwrap_or_else(|| KeptChecks::new(CheckLimits::QUICK));
+                        OfferSearch::for_doubts(text, scenario, &kept)
+                    }
                     Some(kept) => OfferSearch::sharing(text, scenario, kept),
                     None => OfferSearch::new(text, scenario),
                 };

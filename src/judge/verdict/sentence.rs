@@ -30,6 +30,11 @@ pub fn sentence(finding: &Finding, scenario: &Scenario, language: Language) -> S
     with_short_uuids(&names.in_sentence(&sentence, &scenario.program, language))
 }
 
+/// The sentence of a run as it stands beside a failure of its design, where it must not say that all promises hold.
+pub fn beside_failure(sentence: &str, language: Language) -> String {
+    sentence.replace(texts::healthy(language), texts::run_does_no_harm(language))
+}
+
 /// The verdict in one line: the kind and the sentence of the worst finding, or that all promises hold.
 pub fn headline(findings: &[Finding], scenario: &Scenario, language: Language) -> String {
     let verdict = findings

@@ -2,6 +2,8 @@
 //!
 //! Unlike CommonMark it takes a fence at any indentation, as MkDocs and MDX do.
 
+use super::headings::begins_with_scenario;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FencedBlock {
     /// Line of the opening fence, from 1.
@@ -10,11 +12,28 @@ pub struct FencedBlock {
     pub notation: String,
     /// The lines between the fences, without the indentation of the fence.
     pub text: String,
+    /// False if it runs to the end of the text, or on into a block that another fence of its kind opens.
+    pub is_closed: bool,
 }
 
 impl FencedBlock {
-    pub fn is_scenario(&self) -> bool {
+    /// True if its fence says so.
+    pub fn is_marked_scenario(&self) -> bool {
         matches!(&*self.notation, "crashpoint" | "crash")
+    }
+
+    /// True also for plain text that begins with `scenario`.
+    pub fn is_scenario(&self) -> bool {
+        let is_text = matches!(&*self.notation, "" | "text" | "txt" | "plain" | "plaintext" | "none");
+        self.is_marked_scenario() || is_text && self.begins_with_scenario()
+    }
+
+    pub fn begins_with_scenario(&self) -> bool {
+        begins_with_scenario(&self.text)
+    }
+
+    pub fn has_line(&self, number: u32) -> bool {
+        number > self.line && (number - self.line) as usize <= self.text.lines().count()
     }
 
     pub fn is_diagram(&self) -> bool {
@@ -45,7 +64,12 @@ impl<'a> Fence<'a> {
     }
 
     fn is_closed_by(&self, line: &str) -> bool {
-        Fence::of(line).is_some_and(|end| end.sign == self.sign && end.length >= self.length && end.info.is_empty())
+        self.like(line).is_some_and(|end| end.info.is_empty())
+    }
+
+    /// The fence in a line, if it cannot be an example within this one.
+    fn like<'l>(&self, line: &'l str) -> Option<Fence<'l>> {
+        Fence::of(line).filter(|other| other.sign == self.sign && other.length >= self.length)
     }
 
     /// Pandoc writes `{.crash}`, Quarto `{mermaid}`.
@@ -62,8 +86,13 @@ pub fn fenced_blocks(text: &str) -> Vec<FencedBlock> {
     let mut lines = text.lines().zip(1..);
     while let Some((line, number)) = lines.next() {
         let Some(fence) = Fence::of(line) else { continue };
-        let mut text = String::new();
-        for (line, _) in lines.by_ref().take_while(|(line, _)| !fence.is_closed_by(line)) {
+        let (mut text, mut is_closed, mut has_opening) = (String::new(), false, false);
+        for (line, _) in lines.by_ref() {
+            if fence.is_closed_by(line) {
+                is_closed = !has_opening;
+                break;
+            }
+            has_opening |= fence.like(line).is_some();
             let blanks = line.len() - line.trim_start_matches([' ', '\t']).len();
             text.extend([&line[blanks.min(fence.indentation)..], "\n"]);
         }
@@ -71,6 +100,7 @@ pub fn fenced_blocks(text: &str) -> Vec<FencedBlock> {
             line: number,
             notation: fence.notation(),
             text,
+            is_closed,
         });
     }
     blocks

@@ -1,7 +1,7 @@
 //! Texts with several scenarios: the file of *Save all*, and Markdown.
 
 use super::indentation::is_code;
-use super::{FencedBlock, TextKind, answers, clean, fenced_blocks};
+use super::{FencedBlock, TextKind, answers, clean, fenced_blocks, headings};
 use crate::language;
 
 /// A comment of the scenario language, so that each part can be read alone.
@@ -94,7 +94,7 @@ pub fn scenarios_in_any_text(text: &str) -> Vec<ScenarioPart> {
         return parts;
     }
 
-    blocks.retain(FencedBlock::is_scenario);
+    blocks.retain(FencedBlock::is_marked_scenario);
     if blocks.is_empty() {
         blocks = answers::unmarked_blocks(text);
     }
@@ -105,7 +105,7 @@ pub fn scenarios_in_any_text(text: &str) -> Vec<ScenarioPart> {
 pub(crate) fn scenario_of_answer(text: &str) -> Option<ScenarioPart> {
     let has_fence = text.contains("```") || text.contains("~~~");
     // An answer can be pasted before or after another scenario.
-    if !has_fence || answers::headings(text) > 1 {
+    if !has_fence || headings::count(text) > 1 {
         return None;
     }
     let [part] = <[_; 1]>::try_from(scenarios_in_any_text(text)).ok()?;

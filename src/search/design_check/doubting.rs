@@ -24,6 +24,8 @@ pub(super) struct Doubting {
     pub text: Rc<str>,
     /// Those of the variants.
     found: Vec<Doubt>,
+    /// Those of probes whose work has no end. Harm that both show is named by a run with an end, as baselines have it.
+    of_endless_probes: Vec<Doubt>,
     /// Lines of the promises that have checked nothing in any run.
     unused: Vec<u32>,
     invalid_json: InvalidJson,
@@ -44,6 +46,7 @@ impl Doubting {
         Doubting {
             text: text.into(),
             found: Vec::new(),
+            of_endless_probes: Vec::new(),
             unused: Vec::new(),
             invalid_json: InvalidJson::default(),
             ignored_counters: Vec::new(),
@@ -129,9 +132,11 @@ impl DesignCheck {
             let unused = verdict::unused_promises(&self.subject.scenario, &end.world);
             doubting.unused.retain(|line| unused.contains(line));
         }
-        doubting
-            .found
-            .extend(probe.doubts(end, tolerated, line).unwrap_or_default());
+        let found = match end.world.is_endless() {
+            true => &mut doubting.of_endless_probes,
+            false => &mut doubting.found,
+        };
+        found.extend(probe.doubts(end, tolerated, line).unwrap_or_default());
     }
 
     /// Finds out which promises have something to check after the crash at a point, and which JSON is stored then.
@@ -234,8 +239,8 @@ impl DesignCheck {
             .or_else(|| Some(requests.find(|(step, ..)| *step == id.step)?.1))
     }
 
-    /// The doubts so far: spellings, which may explain the others, then broken promises, then the rest.
-    /// A design that breaks a promise, or has no result, has none.
+    /// The doubts so far: failures, worst first; spellings, which may explain the others; then the rest.
+    /// A design that a crash breaks, or that has no result, has none.
     pub(crate) fn doubts(&self) -> Vec<Doubt> {
         let has_asked_copy = self
             .doubting
@@ -250,18 +255,15 @@ impl DesignCheck {
         doubts.extend(doubting.invalid_json.doubts.iter().cloned());
         let spellings = doubts.len();
         add_new(&mut doubts, &doubting.found);
+        let fails = (doubting.found.iter().chain(&doubting.of_endless_probes)).any(|doubt| doubt.failure.is_some());
+        let holds = !fails && self.tally().failing.is_empty() && !self.owes_nothing();
         doubts.extend(self.tally().differences.iter().map(|(crash, differences)| {
             let (written, harm) = (
                 (&Case::AsWritten, &*doubting.text, scenario),
                 Harm::Differences(differences),
             );
             let line = self.line_of(crash).unwrap_or(1);
-            Doubt::of_run(
-                written,
-                Some(crash),
-                &harm,
-                (line, self.tally().failing.is_empty() && !self.owes_nothing()),
-            )
+            Doubt::of_run(written, Some(crash), &harm, (line, holds))
         }));
         add_new(&mut doubts, doubting.of_copy.as_deref().unwrap_or_default());
         doubts.extend(doubting.unused.iter().filter(|_| self.has_tried_usage()).map(|line| {
@@ -272,10 +274,17 @@ impl DesignCheck {
         }));
 
         let found = doubting.found.iter().chain(doubting.of_copy.iter().flatten());
-        for doubt in found.filter(|doubt| doubt.is_without_crash()) {
+        for doubt in found.clone().filter(|doubt| doubt.is_without_crash()) {
             add_probed(&mut doubts, doubt);
         }
+        // No doubt may hide a failure, and no failure one of another kind: a text can expect the first.
+        for doubt in found.chain(&doubting.of_endless_probes) {
+            if doubt.is_new_failure(&doubts) {
+                doubts.push(doubt.clone());
+            }
+        }
         doubts[spellings..].sort_shared_by_key(|doubt| doubt.breach.is_none());
+        doubts.sort_shared_by_key(|doubt| doubt.verdict().unwrap_or(Verdict::Healthy));
         doubts
     }
 
@@ -297,7 +306,7 @@ fn add_probed(doubts: &mut Vec<Doubt>, doubt: &Doubt) {
     if doubts.iter().any(|known| doubt.repeats(known)) {
         return;
     }
-    if !doubt.is_covered_by(doubts) {
+    if !doubt.is_covered_by(doubts.iter()) {
         return doubts.push(doubt.clone());
     }
 

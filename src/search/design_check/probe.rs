@@ -93,11 +93,11 @@ impl ProbedText {
         events_with_fault(self.trace().last.event_count())
     }
 
-    /// `None` if the fault does not strike, or the run has no end.
+    /// `None` if the fault does not strike, or a limit has ended a run that might go on to something new.
     fn end_with(&self, fault: &Fault, tolerated: &[FindingKind]) -> Option<ProbedEnd> {
         let faults = self.faults_with(fault);
         let (world, ended) = end_of(&self.scenario.program, &faults, self.events_max());
-        if ended == Ended::Bound || world.strikes().last() != Some(true) {
+        if ended == Ended::Bound && !world.is_endless() || world.strikes().last() != Some(true) {
             return None;
         }
 
@@ -145,7 +145,7 @@ impl ProbedText {
 }
 
 impl Probe {
-    /// `None` if the fault does not strike, or the run has no end.
+    /// `None` if the fault does not strike, or a limit has ended a run that might go on to something new.
     pub fn run(&self, tolerated: &[FindingKind]) -> Option<ProbedEnd> {
         self.subject.end_with(&self.fault, tolerated)
     }
@@ -160,11 +160,12 @@ impl Probe {
         let subject = &self.subject;
         // An error is no race: its handler may well set a further entry aside.
         end.excess.take_if(|_| self.fails_request());
+        let is_endless = end.world.is_endless();
         let differences = match end.breach {
-            None if subject.comparison.may_differ(&end.world) => self.differences(),
+            None if !is_endless && subject.comparison.may_differ(&end.world) => self.differences(),
             _ => Vec::new(),
         };
-        if end.breach.is_none() && end.excess.is_none() && differences.is_empty() {
+        if end.breach.is_none() && end.excess.is_none() && differences.is_empty() && !is_endless {
             return None;
         }
 
@@ -173,14 +174,14 @@ impl Probe {
             &self.standard
         {
             let swapped = subject.end_with(swap, tolerated)?;
-            if swapped.breach.is_some() {
+            if swapped.breach.is_some() || swapped.world.is_endless() {
                 return None;
             }
             end.excess.take_if(|_| swapped.excess.is_some());
         }
 
         let worst = end.breach.or(end.excess);
-        let mut harms = Vec::from_iter(worst.as_ref().map(Harm::Breach));
+        let mut harms = Vec::from_iter(worst.as_ref().map(Harm::Breach).or(is_endless.then_some(Harm::Endless)));
         if !differences.is_empty() {
             harms.push(Harm::Differences(&differences));
         }

@@ -5,11 +5,13 @@ use crate::base::texts::{self, Language};
 use crate::judge::verdict::Verdict;
 use crate::model::program::{Point, Scenario};
 use crate::search::doubt::Doubt;
-use crate::search::{CrashHarm, ShortSweep};
+use crate::search::{CrashHarm, ShortSweep, with_trials};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct DesignResult {
+    /// The worst of its crashes and its trials.
     pub verdict: Verdict,
+    pub verdict_of_crashes: Verdict,
     pub outcomes: CrashOutcomes,
     /// The first of the worst crash points, if any breaks a promise.
     pub worst: Option<Point>,
@@ -55,7 +57,8 @@ impl DesignCheck {
         let rests_on_copy = of_copy
             .is_some_and(|found| is_cut || found.iter().any(|doubt| doubt.text.is_some() && doubts.contains(doubt)));
         DesignResult {
-            verdict,
+            verdict: with_trials(verdict, &doubts),
+            verdict_of_crashes: verdict,
             harm: self.harm(),
             outcomes: self.outcomes(),
             worst: self.worst_point().map(|swept| swept.point.clone()),

@@ -38,7 +38,7 @@ fn a_second_service_gets_its_own_queue_behind_a_topic() {
     finish(&mut model);
     let card = view(&model).verdict;
     assert_eq!(card.verdict, Verdict::Healthy);
-    assert!(card.is_grey && card.sentence.contains("1001"), "{card:?}");
+    assert!(card.is_at_risk && card.sentence.contains("1001"), "{card:?}");
 }
 
 #[test]

@@ -444,7 +444,7 @@ fn the_title_of_the_tab_has_verdict_and_name() {
     update(&mut model, Command::Open(Opening::Preset("O3".into())));
     assert_eq!(
         view(&model).title(),
-        "Healthy: Outbox with a polling relay – Crashpoint"
+        "At risk: Outbox with a polling relay – Crashpoint"
     );
 }
 

@@ -91,7 +91,12 @@ fn the_promise_that_forbids_a_race_survives_each_crash() {
         let report = report("run", text);
         let promise = report["doubts"][0]["forbid"].as_str().expect("a promise");
         assert!(promise.ends_with(sum), "{promise}");
-        assert!(swept(&format!("{text}{promise}\n")).verdict().is_healthy());
+        let sweep = swept(&format!("{text}{promise}\n"));
+        assert!(
+            sweep.crashes().iter().all(|crash| crash.verdict().is_healthy()),
+            "{sweep}"
+        );
+        assert!(sweep.doubts()[0].is_failure, "{sweep}");
     }
 
     let doubt = &report("run", POINTS)["doubts"][0];

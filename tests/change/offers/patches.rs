@@ -14,7 +14,12 @@ fn a_number_is_tried_as_a_cure() {
             .iter()
             .all(|caveat| all[0].remaining.contains(caveat))
     );
-    assert_eq!(command(&["sweep"], &all[0].text).0, 0);
+    let sweep = crashpoint::load(&all[0].text).unwrap().sweep();
+    assert!(
+        sweep.crashes().iter().all(|crash| crash.verdict().is_healthy()),
+        "{sweep}"
+    );
+    assert_eq!(sweep.doubts()[0].kind, "long-restart");
 }
 
 #[test]

@@ -110,12 +110,12 @@ fn the_hook_checks_the_changed_files() {
     let hooks = fs::read_to_string(root().join(".pre-commit-hooks.yaml")).expect("the hooks");
     let entry = hooks.lines().find_map(|line| line.trim().strip_prefix("entry: "));
     let (program, command) = entry.and_then(|entry| entry.split_once(' ')).expect("an entry");
-    assert_eq!((program, command), ("crashpoint", "check"));
+    assert_eq!((program, command), ("crashpoint", "check --listed"));
     let folder = Folder::new("hook");
     folder.write("a.crash", REPAIRED).write("b.md", "# No scenario\n");
-    assert_eq!(folder.check("a.crash b.md").0, 0);
+    assert_eq!(folder.check("--listed a.crash b.md").0, 0);
     folder.write("a.crash", BROKEN);
-    assert_eq!(folder.check("a.crash b.md").0, 1);
+    assert_eq!(folder.check("--listed a.crash b.md").0, 1);
 }
 
 #[test]

@@ -122,8 +122,9 @@ fn the_closing_line_counts_what_was_left_out() {
             "@startuml\nclass Shop\nShop --> Postgres : save order\nShop --> Kafka : publish\n@enduml\n",
         )
         .write("node_modules/a.crash", BROKEN);
-    let closing = "Checked 1 scenario and 0 diagrams. Left out: 3 skipped diagrams, 1 diagram that stores nothing, \
-                   2 diagrams of other kinds, 1 ignored file or folder.\n";
+    let closing = "Checked 1 scenario and 0 diagrams. Left out: 3 skipped diagrams (above.md, skipped.puml, within.mmd), \
+                   1 diagram that stores nothing (login/login.mmd), 2 diagrams of other kinds, \
+                   1 ignored file or folder (node_modules).\n";
     let (status, out, error) = folder.check(".");
     assert!((status, &*out) == (0, "") && error.ends_with(closing), "{error}");
     assert_eq!(folder.check("login").0, 0);
@@ -203,9 +204,11 @@ fn the_files_of_gitignore_are_left_out_unless_they_are_named() {
         .write("docs/kept.old.crash", REPAIRED)
         .write("docs/b.old.crash", BROKEN)
         .write("docs/built/a.crash", BROKEN);
-    let closing = "Checked 2 scenarios and 0 diagrams. Left out: 2 ignored files or folders.\n";
-    for path in [".", "docs", &format!("{}/docs", folder.0.display())] {
-        assert_eq!(folder.check(path), (0, String::new(), closing.to_owned()), "{path}");
+    let absolute = format!("{}/docs", folder.0.display());
+    for (path, docs) in [(".", "docs"), ("docs", "docs"), (&absolute, &absolute)] {
+        let left_out = format!("2 ignored files or folders ({docs}/b.old.crash, {docs}/built)");
+        let closing = format!("Checked 2 scenarios and 0 diagrams. Left out: {left_out}.\n");
+        assert_eq!(folder.check(path), (0, String::new(), closing), "{path}");
     }
     assert_eq!(folder.check("docs/built").0, 1);
     assert_eq!(folder.check("docs/b.old.crash").0, 1);

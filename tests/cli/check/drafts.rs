@@ -23,12 +23,13 @@ impl Folder {
 }
 
 #[test]
-fn a_draft_without_findings_passes_with_a_warning_unless_confirmation_is_required() {
+fn a_draft_in_a_folder_without_findings_passes_with_a_warning_unless_confirmation_is_required() {
     let folder = Folder::new("draft-holds");
-    let (status, out, error) = folder.write("a.mmd", HOLDS).check("a.mmd");
+    let (status, out, error) = folder.write("a.mmd", HOLDS).check(".");
     assert_eq!((status, &*out), (0, ""));
     assert!(
-        error.contains("a.mmd:1:1: warning: draft: ") && error.contains("1 diagram. Drafts: 1."),
+        error.contains("a.mmd:1:1: warning: draft: ")
+            && error.contains("0 diagrams. Drafts: 1. Left out: 1 draft that is not checked (a.mmd)"),
         "{error}"
     );
     folder.write("known.json", folder.check("a.mmd --confirmed --format json").1);
@@ -108,7 +109,10 @@ fn a_race_fails_a_new_arrow_is_unread_and_a_handshake_passes() {
     assert_eq!(folder.output_of("import a.mmd"), (2, String::new()));
     folder.write("tls.mmd", include_str!("../../fixtures/diagrams/d06-handshake.mmd"));
     assert_eq!(
-        [folder.check("tls.mmd").0, folder.check("tls.mmd --confirmed").0],
+        [
+            folder.check("tls.mmd --listed").0,
+            folder.check("tls.mmd --confirmed").0
+        ],
         [0, 1]
     );
     folder.write("tls.mmd", folder.output_of("import tls.mmd --annotate --confirm").1);
@@ -122,11 +126,11 @@ fn storing_nothing_passes_a_required_confirmation_only_if_it_is_certain() {
         "pay.mmd",
         "sequenceDiagram\nBuyer->>Till: pay\nTill->>Books: entry\nBooks-->>Till: ok\n",
     );
-    assert_eq!(folder.check("pay.mmd").0, 0);
+    assert_eq!(folder.check(".").0, 0);
     folder.write("known.json", folder.check("pay.mmd --confirmed --format json").1);
     let (status, out, error) = folder.check("pay.mmd --confirmed --baseline known.json");
     assert!(status == 1 && out.starts_with("pay.mmd:1:1: error: draft: "), "{out}");
-    let closing = "Checked 0 scenarios and 0 diagrams. Drafts: 1. Left out: 1 diagram that stores nothing.\n";
+    let closing = "Checked 0 scenarios and 0 diagrams. Drafts: 1. Left out: 1 diagram that stores nothing (pay.mmd).\n";
     assert!(error.ends_with(closing), "{error}");
     folder.write("talk.mmd", "sequenceDiagram\nactor Ann\nactor Bob\nAnn->>Bob: hello\n");
     assert_passes(folder.check("talk.mmd --confirmed"));

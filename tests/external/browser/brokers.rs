@@ -7,7 +7,7 @@ use serde_json::json;
 
 const TWICE: &str = "Duplicate. Payment pay-4711-01 was made more than once: account 88123 got 1200 euros each time.";
 const CRASH_DUPLICATES: &str =
-    "Healthy. But a crash of Payment after the call to bank duplicates the call to bank for payment pay-4711-01.";
+    "At risk. A crash of Payment after the call to bank duplicates the call to bank for payment pay-4711-01.";
 const CHOSEN: &str = "document.querySelector('.broker-select').value";
 /// Last announcement to screen readers.
 const ANNOUNCED: &str = "document.querySelector('.off-screen[aria-live=polite]').textContent.trim()";

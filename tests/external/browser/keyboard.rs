@@ -85,7 +85,7 @@ fn delete_removes_the_marker_and_undo_restores_it() {
         tab_until(page, ON_MARKER).await;
         page.keys(&["Delete"]).await;
         page.becomes(MARKERS, json!([])).await;
-        let harm = "Healthy. But a crash of Shop after the commit loses the event for order 1001.";
+        let harm = "At risk. A crash of Shop after the commit loses the event for order 1001.";
         page.becomes(VERDICT, harm).await;
         let on_its_cell = "document.activeElement.matches('[data-lane=Shop] .cell[data-stop=\"3\"]')";
         page.becomes(on_its_cell, true).await;

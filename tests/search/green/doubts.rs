@@ -31,7 +31,7 @@ const DOUBTS: [[&str; 4]; 13] = [
         "marks-all-rows",
         "second-item",
         "update outbox",
-        "ends as “Lost” if there is a second item and Relay crashes",
+        "If there is a second item and Relay crashes",
     ],
     ["in-first-row", "spelling", ":rows.id", "write `= any(:rows.id)`"],
     [
@@ -44,7 +44,7 @@ const DOUBTS: [[&str; 4]; 13] = [
         "crash-during-call",
         "crash-during-call",
         "Remote.add",
-        "ends as “Duplicate” if Worker crashes during",
+        "If Worker crashes during",
     ],
     [
         "window-of-a-minute",
@@ -62,26 +62,37 @@ const DOUBTS: [[&str; 4]; 13] = [
         "kafka-by-name",
         "product",
         "broker kafka",
-        "ends as “Lost” if the broker `kafka` behaves like the real product",
+        "If the broker `kafka` behaves like the real product",
     ],
-    [
-        "select-without-order",
-        "order",
-        "select id",
-        "ends as “Out of order” if the select in line",
-    ],
+    ["select-without-order", "order", "select id", "If the select in line"],
     ["spare-promise", "unused-promise", "shop.credits", "checks nothing"],
     [
         "two-pollers",
         "timing",
         "promise one",
-        "ends as “Duplicate” if the timers fire at other moments",
+        "If the timers fire at other moments",
     ],
 ];
 
-pub fn kinds(text: &str) -> Vec<&'static str> {
+/// The sweep of a design whose crash points hold. Its verdict is that of its first trial that fails.
+pub fn tried(text: &str) -> crashpoint::Sweep {
     let sweep = swept(text);
-    assert_eq!(sweep.verdict(), Verdict::Healthy, "{sweep}\n{text}");
+    assert!(
+        sweep.crashes().iter().all(|crash| crash.verdict().is_healthy()),
+        "{sweep}\n{text}"
+    );
+    match sweep.doubts().iter().any(|doubt| doubt.is_failure) {
+        true => assert!(
+            sweep.verdict().kind().is_some() && sweep.doubts()[0].is_failure,
+            "{sweep}\n{text}"
+        ),
+        false => assert_eq!(sweep.verdict(), Verdict::Healthy, "{sweep}\n{text}"),
+    }
+    sweep
+}
+
+pub fn kinds(text: &str) -> Vec<&'static str> {
+    let sweep = tried(text);
     sweep.doubts().iter().map(|doubt| doubt.kind).collect()
 }
 
@@ -104,8 +115,7 @@ fn without_promises(text: &str) -> &str {
 fn each_flaw_that_no_promise_sees_has_its_doubt_and_a_run_that_shows_it() {
     for [name, kind, code, said] in DOUBTS {
         let text = doubtful(name);
-        let sweep = swept(&text);
-        assert_eq!(sweep.verdict(), Verdict::Healthy, "{sweep}");
+        let sweep = tried(&text);
         let doubt = sweep.doubts().iter().find(|doubt| doubt.kind == kind);
         let doubt = doubt.unwrap_or_else(|| panic!("no {kind}: {sweep}"));
         assert!(doubt.message.contains(said), "{name}: {doubt}");
@@ -289,8 +299,8 @@ fn messages_that_overtake_and_keys_in_other_partitions_are_tried_for_a_promise_o
 #[test]
 fn a_fault_that_leaves_nothing_to_lose_does_not_make_the_dual_write_hold() {
     let sweep = swept(&format!("{}\nlose reply Shop.begin.1\n", preset("O1")));
-    assert_eq!(sweep.verdict(), Verdict::NothingPromised);
-    assert!(matches!(sweep.doubts(), [doubt] if doubt.kind == "without-faults" && doubt.message.contains("“Lost”")));
+    assert_eq!(sweep.verdict(), Verdict::Broken(crashpoint::FindingKind::Lost));
+    assert!(matches!(sweep.doubts(), [doubt] if doubt.kind == "without-faults"));
 }
 
 #[test]
@@ -449,21 +459,23 @@ fn presets_that_hold_rarely_have_a_doubt() {
         let sweep = swept(preset(id));
         assert_ne!(sweep.verdict(), Verdict::NothingPromised, "{id}");
         doubted += usize::from(!sweep.doubts().is_empty());
-        list.extend(sweep.doubts().iter().map(|doubt| format!("{id} {}\n", doubt.kind)));
+        for doubt in sweep.doubts() {
+            list += &format!("{id} {}{}\n", doubt.kind, if doubt.is_failure { " fails" } else { "" });
+        }
     }
     assert!(10 * doubted <= holding.len(), "{list}");
     support::golden("../../src/catalog/scenarios/doubts.txt", &list);
 }
 
 #[test]
-fn work_without_end_that_a_fault_of_the_text_hides_is_a_doubt() {
+fn work_without_end_that_a_fault_of_the_text_hides_is_a_failure() {
     let sweep = swept(
         "scenario hidden\ndatabase db\n  table inbox (id int primary key)\n  table stock (n int)\n  insert into stock (n) values (5)\n\
          broker mq\n  queue events\nservice Shop\n  at 0s publish events (id = 1)\nservice Worker on db\n  receive events as m\n    \
          insert into inbox (id) values (:m.id)\n    ack m\npromise no db.stock where n < 0\nlose request Shop.publish-events.1\n",
     );
-    assert!(sweep.verdict().is_healthy(), "{sweep}");
-    assert!(sweep.doubts()[0].message.contains("the work never ends"), "{sweep}");
+    assert_eq!(sweep.verdict(), Verdict::Broken(crashpoint::FindingKind::Blocked));
+    assert!(sweep.doubts()[0].message.contains("The work never ends"), "{sweep}");
 }
 
 #[test]

@@ -18,8 +18,7 @@ fn changed(name: &str, changes: Changes<'_>) -> String {
 
 /// The kind of the first doubt of a design that holds, and what its run breaks.
 fn first_doubt(text: &str) -> Option<(&'static str, Option<FindingKind>)> {
-    let sweep = swept(text);
-    assert!(sweep.verdict().is_healthy(), "{sweep}\n{text}");
+    let sweep = super::doubts::tried(text);
     let doubt = sweep.doubts().first()?;
     let run = crashpoint::load(doubt.text.as_ref().expect("a run"))
         .expect("a valid text")
@@ -363,7 +362,7 @@ fn the_difference_follows_the_broken_promise_as_a_doubt_of_its_own() {
     );
     for command in [&["run"][..], &["sweep"], &["check", "--strict"]] {
         let (_, printed, _) = streams(command, &text);
-        let (_, rest) = printed.split_once("`at most 1` breaks with 2 entries").expect(&printed);
+        let (_, rest) = printed.split_once("at most 1 may").expect(&printed);
         assert!(rest.contains("ends as 'waitlist'"), "{printed}");
     }
 }

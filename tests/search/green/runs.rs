@@ -227,7 +227,11 @@ fn repair_and_sweep_name_a_failure_that_only_the_crash_of_the_text_causes() {
         status == 1 && printed.contains("Stuck, with the fault lines of the text."),
         "{printed}"
     );
-    assert!(command(&["sweep"], &text).1.contains("With them: stuck"));
+    let (status, printed) = command(&["sweep"], &text);
+    assert!(
+        status == 1 && printed.contains("which a sweep leaves out: stuck"),
+        "{printed}"
+    );
 }
 
 #[test]

@@ -225,7 +225,7 @@ fn summary(session: &Session, design: &ComparedDesign) -> String {
     match swept.crashes.len() + swept.more - computed {
         0 => with_doubts(
             &texts::matrix_row(session.language, &healthy, &computed),
-            swept.result.doubts.len(),
+            &swept.result.doubts,
             session.language,
         ),
         _ if computed == 0 => texts::not_computed(session.language).to_owned(),

@@ -6,7 +6,7 @@ use crate::app::core::presets::{
 };
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::values::Opening;
-use crate::app::run_view::design_count::with_doubts;
+use crate::app::run_view::design_summary::AT_RISK;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
@@ -77,10 +77,15 @@ fn preset_entry(
     let (expected, verdict, number) = result(summary.findings.iter().min().copied(), number, language);
     let (id, folder) = (listing.preset.id, listing.preset.folder);
     let has_doubt = expected == Some(Verdict::Healthy) && scenarios::has_doubt(id);
-    let (expected, verdict) = (
-        expected.filter(|_| !has_doubt),
-        with_doubts(&verdict, has_doubt.into(), language),
-    );
+    let (verdict, number) = match has_doubt {
+        true if scenarios::fails_trial(id) => (format!("{AT_RISK} {}", texts::at_risk(language)), String::new()),
+        true => (
+            format!("{verdict}, {}", texts::design_doubts(language, &1_usize)),
+            number,
+        ),
+        false => (verdict, number),
+    };
+    let expected = expected.filter(|_| !has_doubt);
     let mut search = SearchTexts::of(id, summary, keywords(id));
     search.names += &pattern_names(folder);
     PresetEntry {

@@ -9,15 +9,16 @@ use crate::app::result::ResultState;
 use crate::app::result::advice::AdviceAction;
 use crate::app::result::design::{DesignOutcome, is_broken};
 use crate::app::run_view::ViewContext;
+use crate::app::run_view::design_summary::AT_RISK;
 use crate::base::texts::{self, Language, duration, grouped};
 use crate::engine::simulation::trace::Ended;
 use crate::judge::describe;
 use crate::judge::journey::ChainLink;
 use crate::judge::story;
-use crate::judge::verdict::Verdict;
+use crate::judge::verdict::{Verdict, beside_failure};
 use crate::model::draft::Draft;
 use crate::model::program::FindingKind;
-use crate::search::{CrashHarm, Doubt};
+use crate::search::{Doubt, failed_trial};
 
 /// The main sentence of the page. Shape and word carry it; colour only repeats it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,10 +54,14 @@ pub struct VerdictView {
     pub ended: Option<String>,
     pub design: DesignView,
     pub action: CardAction,
+    /// "Fix it", as a second button of a design that is at risk.
+    pub repair: Option<OfferView>,
     /// The text has errors: the verdict is that of the last valid text.
     pub outdated: bool,
     /// The colour of the verdict would mislead: the design may fail elsewhere, or the verdict is not that of the text.
     pub is_grey: bool,
+    /// The run has no fault and its design fails. Word, sentence and colour are about the design.
+    pub is_at_risk: bool,
     /// Nothing on the page is green then.
     pub has_doubt: bool,
     /// "That is intended" and "Forbid it", if the reason is a doubt about a difference; "Fix it", if that doubt has a run.
@@ -118,14 +123,18 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         .first()
         .filter(|_| matches!(verdict, Verdict::Healthy | Verdict::NothingPromised));
     // A condition that is never true changes every result, so it comes before all else.
-    let null_test = state
-        .advice
-        .current(session)
-        .and_then(|advice| advice.null_test.as_ref());
+    let advice = state.advice.current(session);
+    let null_test = advice.as_ref().and_then(|advice| advice.null_test.as_ref());
+    let mut broken = advice
+        .iter()
+        .flat_map(|advice| &advice.broken)
+        .filter(|_| is_broken(verdict) && !is_covered);
+    let swapped = broken.find(|promise| promise.is_swapped);
     let doubt = null_test.map(|test| &test.doubt).or(doubt);
     let reason = match outdated {
         true => Some(texts::program_has_errors(language).to_owned()),
         false if let Some(doubt) = doubt => Some(doubt.sentence(language).to_owned()),
+        false if let Some(promise) = swapped => Some(promise.sentence(promise.line, language)),
         false => Some(reason(context)).filter(|reason| !reason.is_empty()),
     };
     // A further promise is no answer to a broken one; *Why* still offers it.
@@ -173,7 +182,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
     let journeys = context.run.journeys(&context.loaded.scenario);
     let draft = context.loaded.draft();
     let note = || notes.first().filter(|_| !session.has_never_run());
-    let is_about_run = reason.is_some() && !outdated && doubt.is_none();
+    let is_about_run = reason.is_some() && !outdated && doubt.is_none() && swapped.is_none();
     let reason = reason.or_else(|| Some(note()?.text.clone())).unwrap_or_default();
     let crash =
         cause::crash_sentence(context.run, &context.loaded.scenario, language).filter(|_| !session.is_outdated());
@@ -198,8 +207,10 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         ended: ended(context),
         design,
         action,
+        repair: None,
         outdated,
         is_grey: outdated || draft.is_some() || verdict.is_healthy() && is_unproven,
+        is_at_risk: false,
         has_doubt: !doubts.is_empty(),
         answers: doubt.map_or_else(Vec::new, |doubt| answers(doubt, state, context)),
         hold: session.is_dragging().then_some(CardHold::Drag),
@@ -209,12 +220,10 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
     if session.is_beginning_of_system() && doubt.is_none() {
         return as_invitation(card, context);
     }
-    let has_crash = context.faults.iter().any(|fault| fault.kind().is_replaced_in_sweeps());
-    match state.design.harm(session) {
-        Some(harm) if !has_crash && !card.design.warning.is_empty() && doubt.is_none() => {
-            with_harm_first(card, harm, context)
-        }
-        _ => card,
+    let hides_failure = !card.design.warning.is_empty() && state.design.fails(session) && null_test.is_none();
+    match hides_failure {
+        true => with_failure_first(card, state, context),
+        false => card,
     }
 }
 
@@ -253,16 +262,44 @@ fn fix_it(language: Language) -> OfferView {
     }
 }
 
-/// A text without a crash asks about its design. The harm becomes the headline, and the run follows it.
-fn with_harm_first(mut card: VerdictView, harm: &CrashHarm, context: &ViewContext<'_>) -> VerdictView {
-    let of_run = std::mem::replace(&mut card.sentence, harm.sentence(context.language));
-    card.design.warning.clear();
-    card.reason = match card.verdict {
-        Verdict::Healthy if !context.faults.is_empty() => return card,
-        Verdict::Healthy => format!("{} {of_run}", texts::run_has_no_crash(context.language)),
-        _ => of_run,
-    };
-    card.cause = cause::of_note(&card.reason);
+/// The card of a run that breaks no promise, although its design fails. A text without a crash asks about the design, so the failure
+/// becomes the headline. Without any fault, the word is about the design, too.
+fn with_failure_first(mut card: VerdictView, state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
+    let (session, language) = (context.session, context.language);
+    let (harm, doubts) = (state.design.harm(session), state.design.doubts(session));
+    card.sentence = beside_failure(&card.sentence, language);
+
+    let of_trial = failed_trial(&doubts).map(|trial| trial.sentence(language).to_owned());
+    let failure = harm.map(|harm| harm.sentence(language)).or(of_trial);
+    if let Some(sentence) = failure.filter(|_| context.faults.is_empty()) {
+        let reason = match card.verdict {
+            Verdict::Healthy => texts::run_has_no_fault(language).to_owned(),
+            _ => card.sentence,
+        };
+        let can_repair = state.changes.is_unknown(session) || state.changes.current(session).is_some();
+        card.design.warning.clear();
+        return VerdictView {
+            symbol: AT_RISK,
+            word: texts::at_risk(language).to_owned(),
+            sentence,
+            cause: cause::of_note(&reason),
+            reason,
+            answers: Vec::new(),
+            repair: (can_repair && card.verdict.is_healthy()).then(|| fix_it(language)),
+            is_at_risk: true,
+            ..card
+        };
+    }
+
+    let has_crash = context.faults.iter().any(|fault| fault.kind().is_replaced_in_sweeps());
+    if let Some(harm) = harm.filter(|_| !has_crash && doubts.is_empty()) {
+        let of_run = std::mem::replace(&mut card.sentence, harm.objection(language));
+        card.design.warning.clear();
+        if !card.verdict.is_healthy() {
+            card.cause = cause::of_note(&of_run);
+            card.reason = of_run;
+        }
+    }
     card
 }
 
@@ -344,8 +381,10 @@ fn undisclosed(language: Language) -> VerdictView {
         ended: None,
         design: DesignView::default(),
         action: CardAction::None,
+        repair: None,
         outdated: false,
         is_grey: true,
+        is_at_risk: false,
         has_doubt: false,
         answers: Vec::new(),
         hold: Some(CardHold::Play),

@@ -6,7 +6,7 @@ use crate::base::texts::{self, Language, duration};
 use crate::judge::describe;
 use crate::judge::verdict::Verdict;
 use crate::model::program::RESTART_DEFAULT;
-use crate::search::{CrashHarm, database_assumptions};
+use crate::search::{CrashHarm, Doubt, database_assumptions};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DesignView {
@@ -40,7 +40,7 @@ pub fn view(state: &DesignState, run: Verdict, context: &ViewContext<'_>) -> Des
             assumptions: texts::design_points_untried(language).to_owned(),
             ..before_count(harm, run, language)
         },
-        (DesignOutcome::TooLarge, None) => of_small_copy(state.doubts(session).len(), run, language),
+        (DesignOutcome::TooLarge, None) => of_small_copy(&state.doubts(session), run, language),
         _ => design(&outcome, run, language),
     };
     with_assumed_defaults(view, &outcome, context)
@@ -51,10 +51,10 @@ fn hides_harm(run: Verdict) -> bool {
 }
 
 /// No crash point of the design itself is counted, but its small copy can have doubts.
-fn of_small_copy(doubts: usize, run: Verdict, language: Language) -> DesignView {
+fn of_small_copy(doubts: &[Doubt], run: Verdict, language: Language) -> DesignView {
     let mut view = design(&DesignOutcome::TooLarge, run, language);
-    if doubts > 0 && hides_harm(run) {
-        view.warning = texts::but_doubts(language, &doubts);
+    if !doubts.is_empty() && hides_harm(run) {
+        view.warning = design_count::warning_of_trials(doubts, language);
         texts::design_doubts_of_copy(language).clone_into(&mut view.assumptions);
     }
     view
@@ -102,7 +102,7 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
     let warning = match failing {
         _ if !hides_harm(run) => String::new(),
         0 if is_broken(without) => texts::but_fails_without_crash(language).to_owned(),
-        0 if !result.doubts.is_empty() => texts::but_doubts(language, &result.doubts.len()),
+        0 if !result.doubts.is_empty() => design_count::warning_of_trials(&result.doubts, language),
         0 if result.owes_nothing => texts::but_nothing_owed(language).to_owned(),
         0 => String::new(),
         _ => design_count::warning(result, language),

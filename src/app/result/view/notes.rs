@@ -100,6 +100,7 @@ pub(super) fn doubt_answers(index: usize, state: &ResultState, context: &ViewCon
 pub(super) fn doubt_offer(index: usize, doubt: &Doubt, context: &ViewContext<'_>) -> Option<OfferView> {
     let label = match &doubt.text {
         Some(text) if **text == *context.session.text => return None,
+        Some(_) if doubt.failure.is_some() => texts::show_failure(context.language).to_owned(),
         Some(_) => texts::show_doubt(context.language).to_owned(),
         None => texts::show_doubt_line(context.language, &doubt.line),
     };
@@ -183,7 +184,7 @@ fn changes(state: &ResultState, context: &ViewContext<'_>) -> Option<NoteView> {
 
 fn broken_promises(advice: &Advice, language: Language) -> Vec<NoteView> {
     let note = |(index, broken): (usize, &suggest::BrokenPromise)| NoteView {
-        text: texts::broken_without_fault(language, &broken.line),
+        text: broken.sentence(broken.line, language),
         offers: broken
             .correction
             .iter()

@@ -111,7 +111,7 @@ pub fn room(state: &ResultState, session: &Session) -> CardRoom {
         }
         let cause = format!("{} {}", doubt.sentence(language), answers.join(" · "));
         keep_longer(&mut room.cause, cause.trim_end());
-        room.warning = texts::but_doubts(language, &doubts.len());
+        room.warning = design_count::warning_of_trials(&doubts, language);
     }
     let failing = result
         .outcomes

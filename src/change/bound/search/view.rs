@@ -1,6 +1,7 @@
 //! Collects the result of a search at any time. Runs nothing.
 
 use super::{BoundSearch, BoundStage};
+use crate::base::texts;
 use crate::base::translated::Translated;
 use crate::change::bound::result::Notes;
 use crate::change::bound::samples::TrialKey;
@@ -28,9 +29,11 @@ impl BoundSearch {
             state: match self.stage {
                 BoundStage::Over if is_cut => BoundState::OutOfWork,
                 BoundStage::Over => BoundState::Done,
-                BoundStage::Values | BoundStage::Reasons | BoundStage::Repairs | BoundStage::Help => {
-                    BoundState::Running
-                }
+                BoundStage::Values
+                | BoundStage::Reasons
+                | BoundStage::Trials
+                | BoundStage::Repairs
+                | BoundStage::Help => BoundState::Running,
             },
             own: self
                 .samples
@@ -88,6 +91,14 @@ impl BoundSearch {
         let mut samples = self.samples.row(self.values.scale, true).map(|(_, sample)| sample);
         let doubt = samples.find(|sample| sample.outcome() == Outcome::Unknown && !sample.is_cut);
         Notes {
+            failed_trial: Translated::new(|language| match &self.failed_trial {
+                Some((value, trial)) => texts::bound_fails_trial(
+                    language,
+                    &trial.sentence(language),
+                    &self.number.shown(*value, language),
+                ),
+                None => String::new(),
+            }),
             faults: listed(faults),
             crashes: listed(crashes),
             missed: listed(self.faults(false).filter(is_missed).collect()),
