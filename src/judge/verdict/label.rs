@@ -165,7 +165,7 @@ pub fn number_of(program: &Program, count: usize, relation: Relation, language: 
     }
 }
 
-/// Like [`number_of`], but not with the noun of the cause: "1 order → 2 messages in orders".
+/// Like `number_of`, but not with the noun of the cause: "1 order → 2 messages in orders".
 pub fn number_of_effects(
     program: &Program,
     count: usize,
