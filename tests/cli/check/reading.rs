@@ -107,8 +107,8 @@ fn what_a_fence_would_hide_is_an_error() {
         ),
         (
             "open.adoc",
-            "----\nSCENARIO\n",
-            "1:1: error: not read: this block is not closed",
+            "= Orders\n\n----\nSCENARIO\n",
+            "3:1: error: not read: this block is not closed",
         ),
         (
             "empty.puml",
