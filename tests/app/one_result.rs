@@ -138,10 +138,18 @@ fn surfaces(design: &str) -> (Vec<(String, String)>, Vec<bool>) {
 fn every_surface_has_the_doubt_of_a_design_and_none_shows_it_as_green() {
     for name in ["two-pollers", "upsert-adds-twice", "marks-all-rows", "kafka-by-name"] {
         let design = doubtful(name);
-        let doubt = words(&crashpoint::load(&design).expect("a valid text").sweep().doubts()[0].message);
+        let sweep = crashpoint::load(&design).expect("a valid text").sweep();
         let (said, green) = surfaces(&design);
-        for (surface, text) in said {
-            assert!(words(&text).contains(&doubt), "{name}, {surface}: {text}");
+        // A failure has a condition and a damage, which some surfaces state apart.
+        let message = &*sweep.doubts()[0].message;
+        let parts = match message.strip_prefix("If ").and_then(|rest| rest.split_once(": ")) {
+            Some((condition, rest)) => vec![condition, rest.split(". ").next().expect("a sentence")],
+            None => vec![message],
+        };
+        for part in parts {
+            for (surface, text) in &said {
+                assert!(words(text).contains(&words(part)), "{name}, {surface}: {text}");
+            }
         }
         assert!(!green.contains(&true), "{name}: {green:?}");
     }

@@ -127,7 +127,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                         <p data-text={format!("{}{link_room}", room.warning)} />
                     </div>
                 </div>
-                <div class="verdict-action">{ props.action.clone().unwrap_or_else(|| action(props)) }</div>
+                <div class="verdict-action">{ props.action.clone().unwrap_or_else(|| action(props)) }{ repair(props) }</div>
             </section>
         </div>
     }
@@ -235,19 +235,18 @@ fn other_promises(verdict: &view::VerdictView) -> Html {
     verdict.promise_lines.iter().map(line).collect()
 }
 
+/// A lesson and an embedded page do not change their text.
+fn repair(props: &VerdictProps) -> Html {
+    let is_offered = props.has_why && props.action.is_none();
+    let repair = props.verdict.repair.as_ref().filter(|_| is_offered);
+    repair.map_or_else(Html::default, |own| offer(own, &props.send))
+}
+
 fn action(props: &VerdictProps) -> Html {
     let (language, ask) = (props.language, &props.ask);
     match &props.verdict.action {
         CardAction::None => html! {},
-        CardAction::Accept(accepted) => {
-            // A lesson and an embedded page do not change their text.
-            let repair = props.verdict.repair.iter().filter(|_| props.has_why);
-            [accepted]
-                .into_iter()
-                .chain(repair)
-                .map(|own| offer(own, &props.send))
-                .collect()
-        }
+        CardAction::Accept(accepted) => offer(accepted, &props.send),
         CardAction::FindWeakSpot => html! {
             <button type="button" class="offer" onclick={sends(ask, Command::Act("search"))}>{ texts::find_what_breaks(language) }</button>
         },
