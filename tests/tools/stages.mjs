@@ -32,7 +32,7 @@ function runWith(variables, phases) {
   const script = `echo $$ >'${folder}/make.pid'; exec tools/stages "$@"`;
   const { status, stdout } = spawnSync('bash', ['-c', script, 'bash', ...phases], { env, encoding: 'utf8', timeout: 60_000 });
   rmSync(folder, { recursive: true });
-  return { status, stdout, rows: [...stdout.matchAll(/^(\w+) +\d+:\d\d {2}(\w+)$/gm)].map(([, stage, result]) => `${stage} ${result}`) };
+  return { status, stdout, rows: [...stdout.matchAll(/^([\w-]+) +\d+:\d\d {2}(\w+)$/gm)].map(([, stage, result]) => `${stage} ${result}`) };
 }
 
 const run = (...phases) => runWith({}, phases);
@@ -88,8 +88,8 @@ test('a stage of the real Makefile is skipped on a machine without its program',
   for (const path of spawnSync('bash', ['-c', `type -P ${basics}`], { encoding: 'utf8' }).stdout.trim().split('\n')) {
     symlinkSync(path, join(bin, basename(path)));
   }
-  const { status, stdout, rows } = runWith({ PATH: bin, MAKE: 'make', MAKEFLAGS: '', CHROME: '', CRASHPOINT_TOOLS: bin }, ['browser']);
+  const { status, stdout, rows } = runWith({ PATH: bin, MAKE: 'make', MAKEFLAGS: '', CHROME: '', CRASHPOINT_TOOLS: bin }, ['test-browser']);
   rmSync(bin, { recursive: true });
-  assert.deepEqual([status, rows], [0, ['browser skipped']], stdout);
-  assert.match(stdout, /\nSKIPPED: browser \(not found: chromium\. .*\)\n$/);
+  assert.deepEqual([status, rows], [0, ['test-browser skipped']], stdout);
+  assert.match(stdout, /\nSKIPPED: test-browser \(not found: chromium\. .*\)\n$/);
 });
