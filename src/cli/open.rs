@@ -5,6 +5,7 @@
 
 mod file;
 mod fragment;
+mod keys;
 mod page;
 mod server;
 
@@ -13,7 +14,8 @@ use super::source::ScenarioSource;
 use super::terminal::{STRONG, painted, print_note, print_warning};
 
 use clap::Args;
-use file::{FollowedFile, OpenedFile};
+use file::FollowedFile;
+use keys::Keys;
 use page::ServedPage;
 use server::LocalSite;
 use std::io::{ErrorKind, Write};
@@ -36,7 +38,8 @@ Examples:
   crashpoint open flow.mmd           A sequence diagram, with its open questions
   crashpoint open my.lesson          A lesson
 
-The page is served on 127.0.0.1 only. The variable BROWSER names another browser than the system's.")]
+The page is served on 127.0.0.1 only, and the file only to a browser that has opened the printed address.
+The variable BROWSER names another browser than the system's.")]
 pub(super) struct OpenCommand {
     /// A scenario, diagram, lesson or Markdown file, the id of a preset (O1), a link, or - for standard input
     #[arg(value_name = "FILE|ID|LINK", value_hint = clap::ValueHint::FilePath, value_parser = ScenarioSource::parser())]
@@ -61,14 +64,18 @@ impl OpenCommand {
             .map_or_else(ServedPage::embedded, ServedPage::read)?;
         let (file, fragment) = match &self.source {
             None => (None, String::new()),
-            Some(ScenarioSource::File(path)) => match FollowedFile::open(path)? {
-                OpenedFile::Followed(file) => (Some(file), String::new()),
-                OpenedFile::Lesson(text) => (None, format!("#{}", fragment::of_lesson(path, &text)?)),
-            },
+            Some(ScenarioSource::File(path)) => (Some(FollowedFile::open(path)?), String::new()),
             Some(source) => (None, format!("#{}", fragment::of(source)?)),
         };
         let listener = listen(self.port)?;
-        let address = format!("http://{}/{fragment}", listener.local_addr().map_err(cannot_serve)?);
+        let (host, keys) = (
+            listener.local_addr().map_err(cannot_serve)?,
+            Keys::new().map_err(cannot_serve)?,
+        );
+        let [address, for_browser] = [&keys.lasting, &keys.single_use].map(|key| match file {
+            Some(_) => format!("http://{host}/?key={key}"),
+            None => format!("http://{host}/{fragment}"),
+        });
 
         writeln!(out, "{}", painted(STRONG, &address))?;
         out.flush()?;
@@ -83,9 +90,9 @@ impl OpenCommand {
         }
         if !self.no_browser {
             // Some launchers return only when the browser ends.
-            thread::spawn(move || start_browser(&address));
+            thread::spawn(move || start_browser(&for_browser, &address));
         }
-        LocalSite { page, file }.serve(&listener)
+        LocalSite { page, file, keys }.serve(&listener)
     }
 }
 
@@ -121,7 +128,8 @@ fn cannot_serve(error: impl std::fmt::Display) -> CliError {
     CliError::Input(format!("cannot serve the page: {error}"))
 }
 
-fn start_browser(address: &str) {
+/// `printed` is the address for the user to open if that fails.
+fn start_browser(address: &str, printed: &str) {
     let started = match env::var("BROWSER").ok().filter(|browser| !browser.is_empty()) {
         Some(browser) => open::with(address, browser),
         None => open::that(address),
@@ -129,7 +137,7 @@ fn start_browser(address: &str) {
     if started.is_err() {
         let tunnel = "On a remote machine, forward the port first (ssh -L).";
         print_warning(&format!(
-            "no browser could be started. Open {address} yourself. {tunnel}"
+            "no browser could be started. Open {printed} yourself. {tunnel}"
         ));
     }
 }

@@ -61,14 +61,14 @@ fn get(opened: &Opened, path: &str) -> (u16, String) {
     request(opened, &format!("GET {path}"), opened.host())
 }
 
-/// The file as the front page holds it.
+/// The address at which the page asks for the file, with the key of this address.
+fn file_path(address: &str) -> String {
+    format!("/file?{}", address.split_once('?').expect("a key").1)
+}
+
 fn file(opened: &Opened) -> Value {
-    let html = get(opened, "/").1;
-    let json = html
-        .split("id=\"followed-file\">")
-        .nth(1)
-        .and_then(|rest| rest.split("</script>").next());
-    serde_json::from_str(json.expect("the element")).expect("JSON")
+    let answer = get(opened, &file_path(&opened.address)).1;
+    serde_json::from_str(answer.split_once("\r\n\r\n").expect("a body").1).expect("JSON")
 }
 
 #[test]
@@ -97,13 +97,31 @@ fn only_the_page_and_the_file_are_served() {
         [&file["name"], &file["kind"], &file["text"]],
         ["my.crash", "scenario", SCENARIO]
     );
-    let path = format!("/{}?version=", file["path"].as_str().expect("a path"));
+    let path = format!("{}&version=", file_path(&opened.address));
     assert_eq!(get(&opened, &path).0, 200);
     assert_eq!(
         get(&opened, &(path + file["version"].as_str().expect("a version"))).0,
         204
     );
     assert_eq!(request(&opened, "PUT /", opened.host()).0, 405);
+}
+
+#[test]
+fn the_file_is_served_only_with_the_key_of_this_command() {
+    let folder = folder();
+    let [opened, other] = [(); 2].map(|()| open(&folder, &["my.crash"]));
+    let version = file(&opened)["version"].as_str().expect("a version").to_owned();
+    for path in [
+        "/file",
+        "/file?key=",
+        &format!("/file?version={version}"),
+        &file_path(&other.address),
+    ] {
+        let (status, answer) = get(&opened, path);
+        assert!(status == 403 && !answer.contains("mine"), "{path}");
+    }
+    let page = get(&opened, "/").1;
+    assert!(!page.contains("scenario mine") && !page.contains("my.crash"));
 }
 
 #[test]
@@ -133,7 +151,7 @@ fn the_page_is_never_stored_and_its_policy_allows_no_inline_script() {
     assert!(answer.contains("Cache-Control: no-store") && !answer.contains("data-published"));
     assert!(answer.contains("script-src 'self' 'wasm-unsafe-eval';") && answer.contains("connect-src 'self';"));
     assert!(get(&opened, "/start.js").1.ends_with("start()"));
-    assert_eq!(file(&opened), Value::Null);
+    assert_eq!(get(&opened, "/file").0, 404);
 }
 
 #[test]
@@ -229,12 +247,12 @@ fn a_second_server_takes_the_next_port() {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn the_browser_gets_the_address_and_without_one_the_page_is_still_served() {
+fn the_browser_gets_a_key_for_one_use_and_without_one_the_page_is_still_served() {
     use std::os::unix::fs::PermissionsExt;
     let folder = folder();
     let start = || {
         Opened::start(
-            command(&folder, &["--port", "0"])
+            command(&folder, &["my.crash", "--port", "0"])
                 .env("PATH", &folder.0)
                 .env_remove("BROWSER"),
         )
@@ -249,11 +267,15 @@ fn the_browser_gets_the_address_and_without_one_the_page_is_still_served() {
     folder.write("xdg-open", "#!/bin/sh\nprintf %s \"$1\" > address\n");
     std::fs::set_permissions(folder.0.join("xdg-open"), PermissionsExt::from_mode(0o755)).expect("a script");
     let opened = start();
-    let has_address = |_| {
+    let read_address = |_| {
         std::thread::sleep(Duration::from_millis(20));
-        std::fs::read_to_string(folder.0.join("address")).is_ok_and(|address| address == opened.address)
+        std::fs::read_to_string(folder.0.join("address"))
+            .ok()
+            .filter(|address| !address.is_empty())
     };
-    assert!((0..1500).any(has_address));
+    let address = (0..1500).find_map(read_address).expect("the browser is started");
+    let statuses = [&address, &address, &opened.address].map(|address| get(&opened, &file_path(address)).0);
+    assert_eq!(statuses, [200, 403, 200], "the key of a command line works once");
 }
 
 #[test]
@@ -274,12 +296,13 @@ fn lessons_predictions_and_plain_pages_open() {
         ("#learn", "#learn"),
         (&format!("https://example.test/{step}."), &step),
         ("#predict/O5", "#predict/1/O5."),
-        ("my.lesson", "#learn/s."),
         ("https://example.test/q/save-then-publish/", "#O1"),
     ] {
         let address = open(&folder, &[argument]).address.clone();
         assert!(address.contains(fragment), "{argument}: {address}");
     }
+    let own = file(&open(&folder, &["my.lesson"]));
+    assert!(own["kind"] == "lesson" && own["text"].as_str().is_some_and(|link| link.starts_with("learn/s.")));
     assert!(error(&mut command(&folder, &["#learn/nothing"])).contains("the built-in lessons are"));
 }
 

@@ -27,6 +27,8 @@ pub enum FileContent {
     Unreadable,
     /// The server does not answer, or serves another file.
     Stopped,
+    /// This browser does not have the key.
+    Locked,
 }
 
 impl FollowingMessage {
@@ -38,6 +40,7 @@ impl FollowingMessage {
             "import" => FileContent::Import(text.as_str().into()),
             "missing" => FileContent::Missing,
             "stopped" => FileContent::Stopped,
+            "locked" => FileContent::Locked,
             _ => FileContent::Unreadable,
         };
         let name = name.as_str().into();
@@ -83,6 +86,7 @@ impl FollowingState {
             FileContent::Missing => vec![notify(FileNotice::Missing)],
             FileContent::Unreadable => vec![notify(FileNotice::Unreadable)],
             FileContent::Stopped => vec![notify(FileNotice::Stopped)],
+            FileContent::Locked => vec![notify(FileNotice::Locked)],
             // The file was missing for a while, and is back unchanged.
             FileContent::Scenario(text) | FileContent::Import(text) if self.saved.as_ref() == Some(&text) => vec![],
             FileContent::Scenario(text) => {

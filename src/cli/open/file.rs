@@ -33,22 +33,19 @@ enum Content {
     },
     /// A diagram, a log or a script.
     Import(String),
+    /// The fragment of its link. A lesson is not followed.
+    Lesson(String),
     Missing,
     /// With the reason.
     Unreadable(String),
-}
-
-pub enum OpenedFile {
-    Followed(FollowedFile),
-    /// The text of a lesson. It goes into the link, and is not followed.
-    Lesson(String),
 }
 
 /// Clones share the content.
 #[derive(Clone)]
 pub struct FollowedFile {
     path: PathBuf,
-    route: String,
+    /// A tab of an earlier `crashpoint open` continues only with the same file.
+    id: String,
     can_change: bool,
     /// The content and its version.
     latest: Arc<Mutex<(Content, String)>>,
@@ -56,15 +53,12 @@ pub struct FollowedFile {
 
 impl FollowedFile {
     /// Reads a file or a pipe, and prints the errors of its scenario.
-    pub fn open(path: &Path) -> Result<OpenedFile, CliError> {
+    pub fn open(path: &Path) -> Result<FollowedFile, CliError> {
         let bytes = read(path)?;
-        if let Some(lesson) = decode(&bytes, TextKind::Scenario)
-            .ok()
-            .filter(|text| lessons::is_lesson(text))
-        {
-            return Ok(OpenedFile::Lesson(lesson));
-        }
-        let content = content(path, &bytes);
+        let content = match decode(&bytes, TextKind::Scenario) {
+            Ok(text) if lessons::is_lesson(&text) => Content::Lesson(super::fragment::of_lesson(path, &text)?),
+            _ => content(path, &bytes),
+        };
         if matches!(&content, Content::Import(text) if ImportSource::of(text).is_none()) {
             return Err(CliError::Input(nothing_to_show(path)));
         }
@@ -74,41 +68,36 @@ impl FollowedFile {
         print_errors(path, &content);
         let version = hash(&content);
         let is_standard_input = [STANDARD_INPUT, "/dev/stdin"].map(Path::new).contains(&path);
-        Ok(OpenedFile::Followed(FollowedFile {
+        Ok(FollowedFile {
             path: path.to_owned(),
-            can_change: path.is_file() && !is_standard_input,
-            // A tab of an earlier `crashpoint open` continues only with the same file.
-            route: format!("file/{}", hash(&std::path::absolute(path).ok())),
+            can_change: path.is_file() && !is_standard_input && !matches!(content, Content::Lesson(_)),
+            id: hash(&std::path::absolute(path).ok()),
             latest: Arc::new(Mutex::new((content, version))),
-        }))
+        })
     }
 
-    /// False for standard input and pipes, which can be read only once.
+    /// False for a lesson, and for standard input and pipes, which can be read only once.
     pub fn can_change(&self) -> bool {
         self.can_change
-    }
-
-    /// Path on the server, without the first `/`.
-    pub fn route(&self) -> &str {
-        &self.route
     }
 
     pub fn has_version(&self, version: &str) -> bool {
         self.latest().1 == version
     }
 
-    /// The file as `page/open.js` reads it.
-    pub fn json(&self) -> String {
+    /// The file as `page/open.js` reads it, with the key for its further requests.
+    pub fn json(&self, key: &str) -> String {
         let (content, version) = &*self.latest();
         let (kind, text) = match content {
             Content::Scenario { text, .. } => ("scenario", text.as_str()),
             Content::Import(text) => ("import", text.as_str()),
+            Content::Lesson(fragment) => ("lesson", fragment.as_str()),
             Content::Missing => ("missing", ""),
             Content::Unreadable(_) => ("unreadable", ""),
         };
         let name = self.path.file_name().filter(|_| self.can_change);
         let name = name.unwrap_or_default().to_string_lossy();
-        serde_json::json!({ "path": self.route, "version": version, "name": name, "kind": kind, "text": text })
+        serde_json::json!({ "id": self.id, "key": key, "version": version, "name": name, "kind": kind, "text": text })
             .to_string()
     }
 

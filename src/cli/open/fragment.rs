@@ -76,6 +76,6 @@ pub fn of_lesson(path: &Path, text: &str) -> Result<String, CliError> {
                 "{name}: the lesson is too long for a link. Run `crashpoint open`, and drop the file on the page."
             ))
         })?;
-    print_note("The link has the lesson as it is now. After a change, open the file again.");
+    print_note("The page has the lesson as it is now. After a change, open the file again.");
     Ok(fragment)
 }

@@ -60,14 +60,11 @@ impl ServedPage {
         Some(ServedPage { html, files })
     }
 
-    /// The front page, with the followed file as JSON inside.
-    pub fn html(&self, file: &str) -> String {
-        // Only `<` can end the element; in JSON it occurs in strings alone.
-        let file = file.replace('<', "\\u003c");
-        let scripts = format!(
-            r#"<script type="application/json" id="followed-file">{file}</script><script src="./open.js"></script>"#
-        );
-        self.html.replacen("</head>", &format!("{scripts}</head>"), 1)
+    /// The front page. It holds nothing of the opened file, because everybody can ask for it.
+    pub fn html(&self, has_file: bool) -> String {
+        let flag = if has_file { " data-has-file" } else { "" };
+        let script = format!(r#"<script src="./open.js"{flag}></script>"#);
+        self.html.replacen("</head>", &format!("{script}</head>"), 1)
     }
 
     /// Content type and content of a file.

@@ -3,6 +3,7 @@
 //! Only the head of a request is read, into a buffer of a fixed size. Nothing that a client does ends the server.
 
 use super::file::FollowedFile;
+use super::keys::Keys;
 use super::page::ServedPage;
 use httparse::Request;
 use std::borrow::Cow;
@@ -31,6 +32,7 @@ type Response<'a> = (u16, &'static str, Cow<'a, [u8]>);
 pub struct LocalSite {
     pub page: ServedPage,
     pub file: Option<FollowedFile>,
+    pub keys: Keys,
 }
 
 impl LocalSite {
@@ -85,22 +87,35 @@ impl LocalSite {
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
         match (path.strip_prefix('/').unwrap_or(path), &self.file) {
             ("" | "index.html", file) => {
-                let file = file.as_ref().map_or_else(|| "null".to_owned(), FollowedFile::json);
-                (
-                    200,
-                    "text/html; charset=utf-8",
-                    self.page.html(&file).into_bytes().into(),
-                )
+                let html = self.page.html(file.is_some());
+                (200, "text/html; charset=utf-8", html.into_bytes().into())
             }
-            (path, Some(file)) if path == file.route() => match query.strip_prefix("version=") {
-                Some(version) if file.has_version(version) => (204, TEXT, Cow::default()),
-                _ => (200, "application/json", file.json().into_bytes().into()),
-            },
+            ("file", Some(file)) => self.answer_with_file(file, query),
             (name, _) => match self.page.file(name) {
                 Some((content_type, content)) => (200, content_type, content.into()),
                 None => refusal(404, "crashpoint open serves only the page and the opened file.\n"),
             },
         }
+    }
+
+    /// The browser sends each key that it has, and gets the lasting one with the file. A cookie would also go to the other ports.
+    fn answer_with_file(&self, file: &FollowedFile, query: &str) -> Response<'_> {
+        let values = |name: &'static str| {
+            query
+                .split('&')
+                .filter_map(move |parameter| parameter.strip_prefix(name))
+        };
+        if !values("key=").any(|key| self.keys.admit(key)) {
+            return refusal(403, "Open the whole address that crashpoint open has printed.\n");
+        }
+        if values("version=").any(|version| file.has_version(version)) {
+            return (204, TEXT, Cow::default());
+        }
+        (
+            200,
+            "application/json",
+            file.json(&self.keys.lasting).into_bytes().into(),
+        )
     }
 }
 

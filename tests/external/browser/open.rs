@@ -98,9 +98,42 @@ fn the_page_follows_its_file_and_keeps_crash_and_play_head() {
         drop(opened);
         page.wait_until(&has_notice("no longer follows my.crash")).await;
         folder.write("my.crash", &version("third"));
-        let _again = open(&folder, &["my.crash", "--port", &port]);
+        let again = open(&folder, &["my.crash", "--port", &port]);
+        // The tab that the new command opens leaves its key there.
+        let key = again.address.split_once("key=").expect("a key").1;
+        page.run(&format!("localStorage['crashpoint.file-key'] = '{key}'"))
+            .await;
         page.open_panel("program").await;
         page.wait_until(&has_version("third")).await;
         page.becomes(VERDICT, HEALTHY).await;
+    });
+}
+
+#[test]
+fn only_the_printed_address_opens_the_file_and_its_key_leaves_the_address() {
+    let folder = Folder::new();
+    folder.write("my.crash", "scenario private\n");
+    let opened = open(&folder, &["my.crash"]);
+    // The console reports the refused request.
+    with_broken_page(async |page| {
+        visit(page, &format!("http://{}/", opened.host())).await;
+        page.wait_until(&format!("{NOTICES}.join().includes('may not read the opened file')"))
+            .await;
+        assert_ne!(page.value(TEXT).await, "scenario private\n");
+        visit(page, &opened.address).await;
+        page.becomes(TEXT, "scenario private\n").await;
+        page.becomes("location.search", "").await;
+    });
+}
+
+#[test]
+fn a_lesson_file_opens_at_its_first_step() {
+    let folder = Folder::new();
+    folder.write("my.lesson", &crashpoint::lessons::all()[0].source);
+    let opened = open(&folder, &["my.lesson"]);
+    with_page(async |page| {
+        visit(page, &opened.address).await;
+        page.wait_until("location.hash.startsWith('#learn/s.') && document.querySelector('.lesson-answer') !== null")
+            .await;
     });
 }
