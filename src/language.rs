@@ -36,6 +36,7 @@ mod lexer;
 mod lines;
 pub mod outline;
 mod parser;
+mod passwords;
 mod pasted;
 
 pub(crate) use compile::is_uuid_function;
@@ -50,6 +51,7 @@ pub use keywords::is_reserved;
 pub(crate) use lexer::{TokenKind, first_token};
 pub(crate) use lines::down_parts_of_script;
 pub use outline::{TextBlock, blocks};
+pub use passwords::without_passwords;
 pub(crate) use pasted::is_without_effect;
 
 use crate::base::sorting::SharedSort;

@@ -12,7 +12,7 @@ sql-renamed = renamed, because each table needs one word of its own as its name:
 sql-counts-from-one = counts 1, 2, 3 here, because each column has a sequence of its own that begins at 1: { $subject }
 # Arguments: $limit, $subject
 sql-rows = rows left out; only the first { $limit } rows of `insert … values` are taken, if their table accepts them (it takes no dates): { $subject }
-sql-texts-replaced = texts in the rows of { $subject } are replaced by harmless ones, unless you keep the values
+sql-values-replaced = texts and numbers in the rows of { $subject } are replaced by harmless ones, unless you keep the values
 sql-unclosed = a quote or a comment does not end, so the rest of the script is left out: { $subject }
 # Arguments: $entries, $size, $subject
 sql-script-too-large = left out from here on, because the script has more than { $entries } statements and columns, or { $size } KiB of tables; import only the tables of your flow: { $subject }

@@ -34,7 +34,7 @@ pub enum SqlNote {
     /// A sequence that begins elsewhere, or is shared.
     CountsFromOne,
     Rows,
-    TextsReplaced,
+    ValuesReplaced,
     /// A quote or a comment without an end.
     Unclosed,
     /// The rest of a script is past a limit.
@@ -82,7 +82,7 @@ impl SqlNote {
             SqlNote::Renamed => texts::sql_renamed,
             SqlNote::CountsFromOne => texts::sql_counts_from_one,
             SqlNote::Rows => return texts::sql_rows(language, &limits::SCRIPT_ROWS, &subject),
-            SqlNote::TextsReplaced => texts::sql_texts_replaced,
+            SqlNote::ValuesReplaced => texts::sql_values_replaced,
             SqlNote::Unclosed => texts::sql_unclosed,
             SqlNote::ScriptTooLarge => {
                 let (entries, size) = (limits::SCRIPT_ENTRIES, limits::SCRIPT_TABLES_BYTES / 1024);

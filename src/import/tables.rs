@@ -11,6 +11,7 @@ mod dialect;
 mod objects;
 mod rows;
 mod schema;
+mod stand_ins;
 mod statements;
 mod write;
 
@@ -37,7 +38,7 @@ pub(crate) fn translated_tables(lines: &str) -> String {
     Vec::from_iter(indented).join("\n")
 }
 
-/// Texts in rows are replaced by harmless ones unless `keeps_values`.
+/// Texts and numbers in rows are replaced by harmless ones unless `keeps_values`.
 pub fn tables(script: &str, keeps_values: bool) -> Import {
     let (script, down_parts) = without_down_parts(script);
     let (text, schema) = written(&script, &down_parts, keeps_values);

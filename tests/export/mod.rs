@@ -1,4 +1,5 @@
-//! Links. `mermaid.rs` is a program of its own.
+//! Links, and what they must not carry. `mermaid.rs` is a program of its own.
 
 mod links;
 mod links_v2;
+mod secrets;

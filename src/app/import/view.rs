@@ -120,7 +120,7 @@ pub fn panel(state: &ImportState, session: &Session) -> Option<DiagramPanel> {
     let (text, _) = imported.version().input.text();
     let guesses = import.guesses.iter().filter(|guess| guess.kind != GuessKind::Row);
     let guesses = guesses.map(|guess| (guess.line, guess.text(language)));
-    let is_replaced = |guess: &ImportGuess| guess.kind == GuessKind::Sql(SqlNote::TextsReplaced);
+    let is_replaced = |guess: &ImportGuess| guess.kind == GuessKind::Sql(SqlNote::ValuesReplaced);
     let has_values = match imported.kind {
         ImportedKind::Diagram(_) => false,
         ImportedKind::PostgresLog => true,

@@ -1,12 +1,13 @@
-//! The rows that a script inserts. A dump has real data, so their texts are replaced unless the user asks to keep them.
+//! The rows that a script inserts. A dump has real data, so their texts and numbers are replaced unless the user asks to keep them.
 
 use super::dialect;
 use super::schema::{ColumnDefault, Schema, ScriptRow, require};
+use super::stand_ins::StandIns;
 use super::write::is_valid;
 use crate::base::limits;
 use crate::import::script::{SqlWord, SqlWordKind, SqlWords, identifier, items};
 use crate::import::sql_notes::{Applied, SqlNote};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Bytes of all rows in the scenario.
 const ROWS_BYTES_MAX: usize = 16 * 1024;
@@ -44,20 +45,13 @@ impl Schema {
 
     /// Appends the rows that the database accepts.
     pub fn write_rows(&mut self, text: &mut String, keeps_values: bool) {
-        let (kept, mut replaced) = (self.own_texts(), BTreeMap::new());
+        if !keeps_values {
+            self.replace_values();
+        }
         let mut rows = Vec::new();
-        for table in &mut self.tables {
-            let name = &table.name.name;
-            for row in &mut table.rows {
-                let words = row.values.iter_mut().flat_map(|(_, value)| value);
-                let is_replaced = |word: &&mut SqlWord| word.kind == SqlWordKind::Text && !kept.contains(&word.text);
-                let texts: Vec<&mut SqlWord> = words.filter(|word| !keeps_values && is_replaced(word)).collect();
-                if !texts.is_empty() {
-                    self.notes.add(row.line, SqlNote::TextsReplaced, name);
-                }
-                texts.into_iter().for_each(|word| replace(word, &mut replaced));
-                rows.push((row.line, format!("insert into {name}"), row.written()));
-            }
+        for table in &self.tables {
+            let head = format!("insert into {}", table.name.name);
+            rows.extend(table.rows.iter().map(|row| (row.line, head.clone(), row.written())));
         }
         let (end, mut checked) = (text.len() + ROWS_BYTES_MAX, 0);
         // A dump has the rows of a parent after those that refer to them.
@@ -81,8 +75,23 @@ impl Schema {
         }
     }
 
-    /// The texts of enums, defaults and conditions. They are part of the design.
-    fn own_texts(&self) -> BTreeSet<String> {
+    fn replace_values(&mut self) {
+        let rows = self.tables.iter().flat_map(|table| &table.rows);
+        let values = rows.flat_map(|row| &row.values).map(|(_, value)| value.as_slice());
+        let mut stand_ins = StandIns::new(self.values_of_design(), values);
+        for table in &mut self.tables {
+            for row in &mut table.rows {
+                let before = row.written();
+                row.values.iter_mut().for_each(|(_, value)| stand_ins.put_into(value));
+                if row.written() != before {
+                    self.notes.add(row.line, SqlNote::ValuesReplaced, &table.name.name);
+                }
+            }
+        }
+    }
+
+    /// The texts and numbers of enums, defaults and conditions.
+    fn values_of_design(&self) -> BTreeSet<String> {
         let mut texts = BTreeSet::from(["", "t", "f", "true", "false", "0", "1", "{}", "[]"].map(str::to_owned));
         texts.extend(self.enums.iter().flat_map(|(_, labels)| labels).cloned());
         for table in &self.tables {
@@ -91,7 +100,7 @@ impl Schema {
                 _ => &[],
             });
             let words = defaults.chain(table.constraints.iter().flat_map(|key| &key.condition));
-            let words = words.filter(|word| word.kind == SqlWordKind::Text);
+            let words = words.filter(|word| matches!(word.kind, SqlWordKind::Text | SqlWordKind::Number));
             texts.extend(words.map(|word| word.text.clone()));
         }
         texts
@@ -106,12 +115,4 @@ impl ScriptRow {
         let conflict = if self.may_exist { " on conflict do nothing" } else { "" };
         format!("({}) values ({}){conflict}", columns.join(", "), values.join(", "))
     }
-}
-
-/// Replaces a text by a harmless one. Equal texts stay equal.
-fn replace(word: &mut SqlWord, replaced: &mut BTreeMap<String, String>) {
-    // The column can have a short length, or be a number.
-    let is_short = word.text.len() < 8 || word.text.parse::<i64>().is_ok();
-    let harmless = format!("{}{}", if is_short { "" } else { "text " }, replaced.len() + 2);
-    word.text = replaced.entry(word.text.clone()).or_insert(harmless).clone();
 }

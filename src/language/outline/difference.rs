@@ -1,6 +1,7 @@
 //! Differences between two texts, line by line.
 
 use super::Outline;
+use crate::language::passwords::without_passwords;
 use similar::DiffTag;
 use similar::algorithms::{Capture, lcs};
 
@@ -25,7 +26,9 @@ const PAIRS_MAX: usize = 1_000_000;
 /// Returns the changed lines of a design, with their neighbours and the heads of their blocks; `…` stands for lines left out within a
 /// block. Faults, `expect`, descriptions and blank lines do not count.
 pub fn difference(old: &str, new: &str) -> Vec<DiffLine> {
-    let lines = merged(&design_lines(old), &design_lines(new));
+    // Comments and reports of CI show the difference to others.
+    let (old, new) = (without_passwords(old), without_passwords(new));
+    let lines = merged(&design_lines(&old), &design_lines(&new));
     let mut result = Vec::new();
     let mut last: Option<usize> = None;
     for index in shown(&lines) {
