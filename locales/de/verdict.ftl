@@ -133,10 +133,10 @@ repeats-step = { $service } durchläuft Zeile { $line } { $how }.
 repeats-error = Jeder Versuch scheitert in Zeile { $line } ({ $error }).
 repeats-unacknowledged = Die Nachricht bleibt unbestätigt.
 repeats-add-until = Ist das gewollt, gehört `until { $time }` eingerückt unter die Zeile `scenario`.
-note-not-hit = `{ $fault }` ist nicht geschehen. { $reason }
+note-not-hit = Das ist nicht geschehen: { $fault }. { $reason }
 note-never-there = Der Lauf kommt nie dorthin.
 note-never-there-with-polls = Entweder kommt der Lauf dort nie an, oder die Stelle liegt in einer Abfrage, bevor sie eine Zeile gefunden hat; dort tritt keine Störung ein.
-note-nothing-left-to-hit = `{ $fault }` traf auf nichts mehr: Eine andere Störung kam zuvor.
+note-nothing-left-to-hit = Das traf auf nichts mehr, weil eine andere Störung zuvorkam: { $fault }.
 note-unmentioned = Über `{ $place }` ist nichts versprochen.
 note-repeated = `{ $party }` wurde { $calls }-mal aufgerufen, ohne die Störungen { $usual ->
     [one] einmal

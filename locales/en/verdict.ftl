@@ -197,10 +197,10 @@ repeats-error = Each attempt fails in line { $line } ({ $error }).
 repeats-unacknowledged = The message stays unacknowledged.
 repeats-add-until = If that is intended, add `until { $time }`, indented, below the `scenario` line.
 # Arguments: $fault, $reason
-note-not-hit = `{ $fault }` did not happen. { $reason }
+note-not-hit = This did not happen: { $fault }. { $reason }
 note-never-there = The run never gets there.
 note-never-there-with-polls = Either the run never gets there, or that place is in a poll before it has found a row, where no fault strikes.
-note-nothing-left-to-hit = `{ $fault }` had nothing left to hit: another fault struck first.
+note-nothing-left-to-hit = This had nothing left to hit, because another fault struck first: { $fault }.
 note-unmentioned = Nothing is promised about `{ $place }`.
 # Arguments: $calls, $party, $usual
 note-repeated = `{ $party }` was called { $calls } times, without the faults { $usual ->

@@ -88,7 +88,7 @@ fn a_fault_that_never_struck_is_not_hit() {
     let (assessment, notes) = assessed(&hotel(&["crash after Desk.call-hotel.2\n", TELLS, CONFIRMS]));
     assert_eq!(assessment.verdict, Verdict::NotHit);
     assert!(
-        notes[0].contains("did not happen. The run never gets there."),
+        notes[0] == "This did not happen: Desk crashes after the call to hotel (2nd time). The run never gets there.",
         "{notes:?}"
     );
 }
@@ -100,7 +100,9 @@ fn a_second_fault_with_nothing_left_to_hit_leaves_a_run_healthy() {
     assert_eq!(assessment.verdict, Verdict::Healthy);
     assert_eq!(
         notes,
-        ["`lose reply Desk.call-hotel.1` had nothing left to hit: another fault struck first."]
+        [
+            "This had nothing left to hit, because another fault struck first: Desk loses the reply to the call to hotel."
+        ]
     );
     // A fault that would not strike alone either is not excused by the first.
     let faults = "crash before Desk.insert-bookings.1\nlose reply Desk.call-hotel.2\n";

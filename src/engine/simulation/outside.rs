@@ -13,6 +13,8 @@ pub(super) struct OutsideState {
     effects: Log<Fact>,
     /// Used idempotency keys: index of the constraint, values.
     keys: RedBlackTreeMap<(u16, Vec<Value>), ()>,
+    /// Calls that had a used key. No later step depends on this number.
+    pub dropped_calls: usize,
 }
 
 impl OutsideState {
@@ -20,6 +22,7 @@ impl OutsideState {
         OutsideState {
             effects: Log::new(),
             keys: RedBlackTreeMap::new(),
+            dropped_calls: 0,
         }
     }
 
@@ -36,6 +39,7 @@ impl OutsideState {
         }
         let keys: Vec<(u16, Vec<Value>)> = keys(outside, &row).collect();
         if keys.iter().any(|key| self.keys.contains_key(key)) {
+            self.dropped_calls += 1;
             return Ok(Value::Null);
         }
         for key in keys {

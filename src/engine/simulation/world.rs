@@ -161,6 +161,14 @@ impl World {
         }
     }
 
+    /// Number of the calls that an outside party has recognised by their key, and not carried out. 0 for other relations.
+    pub fn dropped_calls(&self, relation: Relation) -> usize {
+        match relation {
+            Relation::Outside(outside) => self.outsides[usize::from(outside)].dropped_calls,
+            _ => 0,
+        }
+    }
+
     pub fn database(&self, database: u16) -> &Database {
         &self.databases[usize::from(database)]
     }

@@ -1,6 +1,6 @@
 //! The chain of a run: "1 order → 2 events → 1 parcel".
 
-use super::{Hop, HopKind, Journeys};
+use super::Journeys;
 use crate::base::fact::Change;
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::Trace;
@@ -26,12 +26,15 @@ impl Journeys {
         let promise = assessment
             .main_promise()
             .and_then(|promise| assessment.counts.get(promise));
-        let Some(&PromiseCount::Each {
-            causes,
-            cause,
-            effects,
-            effect,
-        }) = promise
+        let Some(
+            count @ &PromiseCount::Each {
+                causes,
+                cause,
+                effects,
+                effect,
+                dropped_calls,
+            },
+        ) = promise
         else {
             return Vec::new();
         };
@@ -59,25 +62,20 @@ impl Journeys {
         }
         let between = self.queues_between(cause.source(), effect.source()).into_iter();
         chain.extend(between.map(|queue| link(queue, trace.last.facts(queue).len(), false)));
-        chain.push(link(
-            effect,
-            effects,
-            worst.is_some_and(|finding| finding.kind != FindingKind::Phantom),
-        ));
-        let is_repeat = |hop: &&Hop| hop.kind == HopKind::Refused && hop.entry.relation == effect;
-        let repeats = self.hops.iter().filter(is_repeat).count();
-        if let (Relation::Outside(_), 1.., Some(last)) = (effect, repeats, chain.last_mut()) {
-            // A call that an idempotency key has stopped was made all the same.
-            let (count, party) = (effects + repeats, self.program.short_relation_name(effect));
-            let calls = ChainLink {
-                count,
-                text: texts::count_calls(language, &count, &party),
-                is_wrong: false,
-                relation: effect,
-            };
-            last.text = texts::chain_carried_out(language, &effects);
-            chain.insert(chain.len() - 1, calls);
-        }
+        let mut words = count.effects_in_words(&self.program, language);
+        let carried_out = words.pop().unwrap_or_default();
+        chain.extend(words.pop().map(|text| ChainLink {
+            text,
+            ..link(effect, effects + dropped_calls, false)
+        }));
+        chain.push(ChainLink {
+            text: carried_out,
+            ..link(
+                effect,
+                effects,
+                worst.is_some_and(|finding| finding.kind != FindingKind::Phantom),
+            )
+        });
         let is_allowed = assessment
             .main_promise()
             .is_some_and(|promise| assessment.uses_allowance(promise, &self.promises));

@@ -2,9 +2,11 @@
 
 use super::excuses::Excuses;
 use super::items::{at_end, in_set, items_ever};
+use super::label::{number_in, number_of_effects};
 use super::{CheckContext, agreement, each};
+use crate::base::texts::{self, Language};
 use crate::engine::simulation::World;
-use crate::model::program::{Promise, PromiseScope, Relation, Scenario};
+use crate::model::program::{Program, Promise, PromiseScope, Relation, Scenario};
 
 /// Rows, messages or calls that a promise speaks of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,6 +17,8 @@ pub enum PromiseCount {
         cause: Relation,
         effects: usize,
         effect: Relation,
+        /// Calls that an idempotency key has stopped. They were made, but are no effects.
+        dropped_calls: usize,
     },
     /// `in order`: items that were ever in the set, without excused ones.
     InOrder { items: usize, relation: Relation },
@@ -31,6 +35,29 @@ pub enum PromiseCount {
     },
 }
 
+impl PromiseCount {
+    /// The effects in words: "1 parcel", or "2 calls to bank" and "1 carried out". Empty if the promise pairs nothing.
+    pub(crate) fn effects_in_words(&self, program: &Program, language: Language) -> Vec<String> {
+        let PromiseCount::Each {
+            cause,
+            effects,
+            effect,
+            dropped_calls,
+            ..
+        } = *self
+        else {
+            return Vec::new();
+        };
+        match dropped_calls {
+            0 => vec![number_of_effects(program, effects, [cause, effect], language)],
+            _ => vec![
+                number_in(program, effects + dropped_calls, effect, language),
+                texts::chain_carried_out(language, &effects),
+            ],
+        }
+    }
+}
+
 /// Returns the numbers of all promises, in their order.
 pub(super) fn counts<'a>(scenario: &'a Scenario, world: &'a World) -> impl Iterator<Item = PromiseCount> + 'a {
     let context = CheckContext::new(scenario, world);
@@ -42,6 +69,7 @@ pub(super) fn counts<'a>(scenario: &'a Scenario, world: &'a World) -> impl Itera
                 cause: cause.relation,
                 effects,
                 effect: effect.relation,
+                dropped_calls: world.dropped_calls(effect.relation),
             }
         }
         PromiseScope::History(set) => {

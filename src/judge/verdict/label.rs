@@ -7,7 +7,8 @@ use crate::base::short_names::with_short_uuids;
 use crate::base::texts::{self, Language};
 use crate::base::value::Value;
 use crate::judge::describe;
-use crate::model::program::{Program, Relation, Scenario};
+use crate::model::expression::Expr;
+use crate::model::program::{Program, Relation, Request, Scenario, Service};
 use std::fmt::Display;
 
 /// The name of a subject in reports. Baselines store it, so null keys and the names of dead-letter queues are not replaced.
@@ -154,7 +155,8 @@ fn origin(program: &Program, relation: Relation) -> Relation {
 /// Returns "1 order", "2 orders"; a relation without a noun gives "2 rows in outbox".
 pub fn number_of(program: &Program, count: usize, relation: Relation, language: Language) -> String {
     let name = program.short_relation_name(relation);
-    let has_own_words = matches!(relation, Relation::Changes { .. } | Relation::Dead(_));
+    let has_own_words =
+        matches!(relation, Relation::Changes { .. } | Relation::Dead(_)) || has_several_kinds(program, relation);
     let noun = match nouns::noun(program, relation, language) {
         Some(noun) => Some((noun.one.to_owned(), noun.several)),
         None => own_noun(name, language).map(|one| (one, name)),
@@ -163,6 +165,23 @@ pub fn number_of(program: &Program, count: usize, relation: Relation, language: 
         Some((one, several)) => format!("{count} {}", if count == 1 { &one } else { several }),
         None => number_in(program, count, relation, language),
     }
+}
+
+/// True for a queue whose messages say that they are of different kinds. Its name fits only one: a cancellation is no payment.
+fn has_several_kinds(program: &Program, relation: Relation) -> bool {
+    let fields = program
+        .services
+        .iter()
+        .flat_map(Service::requests)
+        .flat_map(|(_, _, request)| match request {
+            Request::Publish { fields, .. } if program.written_by(request).contains(&relation) => fields.as_slice(),
+            _ => &[],
+        });
+    let mut kinds = fields
+        .filter(|(name, _)| matches!(&**name, "kind" | "type"))
+        .map(|(_, value)| value);
+    let first = kinds.find(|kind| matches!(kind, Expr::Literal(_)));
+    kinds.any(|kind| matches!(kind, Expr::Literal(_)) && Some(kind) != first)
 }
 
 /// Like `number_of`, but not with the noun of the cause: "1 order → 2 messages in orders".

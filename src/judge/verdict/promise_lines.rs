@@ -1,7 +1,6 @@
 //! The result of a run promise by promise, with what each promise allows.
 
 use super::counts::counts;
-use super::label::number_of_effects;
 use super::{Assessment, PromiseCount};
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::World;
@@ -62,12 +61,7 @@ impl Assessment {
                 Some(_) => texts::count_loss_allowed(language),
             };
             let marked = |text: String| format!("{text} {allowance}").trim_end().to_owned();
-            let bare_effects = match *count {
-                PromiseCount::Each {
-                    cause, effects, effect, ..
-                } => number_of_effects(&scenario.program, effects, [cause, effect], language),
-                _ => String::new(),
-            };
+            let bare_effects = count.effects_in_words(&scenario.program, language).join(" → ");
             PromiseLine {
                 line: promise.line,
                 text: match *count {

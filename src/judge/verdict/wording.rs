@@ -210,13 +210,11 @@ impl PromiseCount {
     pub fn text(&self, program: &Program, language: Language) -> String {
         let number = |count, relation| number_of(program, count, relation, language);
         match *self {
-            PromiseCount::Each {
-                causes,
-                cause,
-                effects,
-                effect,
+            PromiseCount::Each { causes, cause, .. } => {
+                let effects = self.effects_in_words(program, language).join(" → ");
+                format!("{} → {effects}", number(causes, cause))
             }
-            | PromiseCount::Ends {
+            PromiseCount::Ends {
                 causes,
                 cause,
                 effects,
@@ -267,7 +265,11 @@ impl Note {
     /// "Nothing is promised about `payment`." `faults` are those of the run.
     pub fn sentence(&self, scenario: &Scenario, faults: &[Fault], language: Language) -> String {
         let program = &scenario.program;
-        let fault = |index: &usize| faults.get(*index).map(ToString::to_string).unwrap_or_default();
+        let fault = |index: &usize| {
+            faults
+                .get(*index)
+                .map_or_else(String::new, |fault| describe::fault(fault, program, language))
+        };
         match self {
             Note::NoPromise => texts::note_no_promise(language).to_owned(),
             Note::Stopped => texts::note_stopped(language).to_owned(),

@@ -162,7 +162,7 @@ fn the_run_report_has_its_documented_shape() {
     let expected = r#"{"scenario":"T","verdict":"stuck","numbers":"1 left in the queue “events”; 1 order → 1 call to bank.","expectation":null,"survived":null,"findings":[{"kind":"stuck","subject":"event evt-7",
 "message":"Event evt-7 is still in the queue “events”, and nothing will process it.",
 "signature":"'evt-7' in the queue “events”, accepted at 0.003 s","why":"No process receives messages from the queue “events”.","events":[1,0,2]}],
-"notes":["`crash after Shop.publish-events.9 restart 5s` did not happen. The run never gets there."],
+"notes":["This did not happen: Shop crashes after the publish (9th time). The run never gets there."],
 "suggestions":[],
 "not_reached":["crash after Shop.publish-events.9 restart 5s"],
 "databases":{"shop":{"orders":[{"id":7,"at":1,"paid":true}]}},
