@@ -7,6 +7,7 @@ learn-start = Starten
 learn-continue = Weitermachen
 learn-repeat = Wiederholen
 learn-reset = Fortschritt löschen
+learn-undo-reset = Löschen rückgängig
 learn-steps-done = { $done } von { $all } Fragen erledigt
 learn-done = erledigt
 learn-missed = kommt am Ende noch einmal

@@ -18,6 +18,7 @@ copy-by-hand = Der Browser lässt die Seite nicht kopieren. Markiere den Text un
 save-as = { $format } speichern
 sequence-diagram = Sequenzdiagramm des Laufs
 trying-crash-points = Nach jedem Schritt wird ein Absturz ausprobiert …
+share-with-errors = Das Programm hat einen Fehler. Link und Einbettung enthalten es, wie es ist, und zeigen kein Ergebnis. Korrigiere es, um einen Kommentar oder ein Bild zu bekommen.
 embed-note = Füge das in eine Seite ein. Dort lässt sich der Absturz verschieben.
 open-in-crashpoint = In Crashpoint öffnen
 new-version = Eine neue Version von Crashpoint ist bereit. Sie startet, wenn du die Seite neu lädst.

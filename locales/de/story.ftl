@@ -33,6 +33,7 @@ story-start = Noch ist nichts geschehen.
 story-end = Der Lauf ist zu Ende: Kein Service hat noch Arbeit.
 story-stopped = Der Lauf wird nach { $time } angehalten.
 story-end-missing = Zu { $what } hat die { $place } nie etwas erhalten.
+story-end-repeated = Der Lauf ist zu Ende, und { $what } hat die { $place } mehr als einmal erreicht.
 story-end-unchanged = Der Lauf ist zu Ende, und bei { $what } in der { $place } fehlt die versprochene Änderung.
 story-end-left = Der Lauf ist zu Ende, und { $what } liegt noch in der { $place }.
 story-crash-forgets = { $crash } Der Prozess hatte { $what } im Speicher.

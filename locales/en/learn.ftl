@@ -7,6 +7,7 @@ learn-start = Start
 learn-continue = Continue
 learn-repeat = Take it again
 learn-reset = Reset progress
+learn-undo-reset = Undo the reset
 # Arguments: $all, $done
 learn-steps-done = { $done } of { $all } questions done
 learn-done = done

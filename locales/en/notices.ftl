@@ -15,3 +15,4 @@ copy-failed = The browser does not let the page copy. The link is in the address
 not-kept = Your browser does not store any more scenarios: its storage is full or forbidden. Save your program as a file, or copy its link.
 kept-as-copy = This scenario was changed elsewhere, perhaps in another tab. Your version is kept as a copy.
 no-scenario-in-file = This text contains no scenario, and nothing to make one of: a sequence diagram (Mermaid or PlantUML), a Markdown document with one, a PostgreSQL log or a `create table` script of at most 8 MB.
+file-left-out = One of the files was left out: it has no scenario, sequence diagram, PostgreSQL log or `create table`, or is larger than 8 MB. The others are under “Examples”.

@@ -18,6 +18,7 @@ copy-by-hand = The browser does not let the page copy. Select the text and copy 
 save-as = Save { $format }
 sequence-diagram = Sequence diagram of the run
 trying-crash-points = Trying a crash after every step …
+share-with-errors = The program has an error. Link and embed carry it as it is, and show no result. Correct it to get a comment or a picture.
 embed-note = Paste this into a page. Readers can drag the crash there.
 open-in-crashpoint = Open in Crashpoint
 new-version = A new version of Crashpoint is ready. It starts when you reload the page.

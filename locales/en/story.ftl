@@ -29,6 +29,8 @@ story-stopped = The run is stopped after { $time }.
 # Arguments: $place, $what
 story-end-missing = The run has ended, and nothing for { $what } ever reached the { $place }.
 # Arguments: $place, $what
+story-end-repeated = The run has ended, and { $what } has reached the { $place } more than once.
+# Arguments: $place, $what
 story-end-unchanged = The run has ended, and { $what } in the { $place } lacks the promised change.
 # Arguments: $place, $what
 story-end-left = The run has ended, and { $what } is still in the { $place }.

@@ -58,6 +58,12 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
             execute_all(model, opening.into_iter().collect(), effects);
         }
         Command::Import(text) => send(model, import::ImportMessage::Receive(text).into(), effects),
+        Command::ImportAll(texts) => send(model, import::ImportMessage::ReceiveAll(texts).into(), effects),
+        Command::OpenPasted(text) => send(
+            model,
+            saved::SavedMessage::OpenFiles(vec![text.to_string()]).into(),
+            effects,
+        ),
         Command::ImportAgain(text) => send(model, import::ImportMessage::Reread(text).into(), effects),
         Command::Reload(reload) => {
             model.saved.restart(session.document);
@@ -116,6 +122,7 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
         }
         Command::ShowProgram if session.tab == import::TAB => {}
         Command::ShowProgram => execute(model, Command::SelectTab(editor::TAB), effects),
+        Command::KeepSearch(question) => session.search = question,
         Command::CloseGreeting => {
             if std::mem::replace(&mut session.greeting, Greeting::None) == Greeting::FirstVisit {
                 effects.push(Effect::Store(Preference::Welcomed));

@@ -8,6 +8,7 @@ pub mod cover;
 pub mod design_controls;
 pub mod design_text;
 pub mod examples;
+pub mod header;
 pub mod highlight;
 pub mod history;
 pub mod kept;

@@ -15,5 +15,5 @@ mod table_state;
 mod update;
 pub mod view;
 
-pub use state::{ImportState, TAB};
+pub use state::{ImportState, TAB, is_diagram};
 pub use update::{ImportMessage, update};

@@ -91,20 +91,6 @@ impl<'a> ViewContext<'a> {
         }
     }
 
-    /// A run can open later than its breaking step, so that the picture has every effect. Player and picture still speak of that step.
-    pub fn breach_at_opening(&self) -> Option<EventId> {
-        let is_opening = self.session.is_at_opening() && !self.session.hides_future();
-        let breach = self.run.decisive(&self.loaded.scenario).breach?;
-        (is_opening && self.run.columns.shows(breach)).then_some(breach)
-    }
-
-    /// The step that the player tells, the timeline outlines and the editor lights.
-    pub fn told_event(&self) -> Option<(EventId, &'a Event)> {
-        let (at_head, _) = self.event_at_head()?;
-        let told = self.breach_at_opening().unwrap_or(at_head);
-        Some((told, self.run.trace.events.get(told as usize)?))
-    }
-
     /// The steps that break a promise, first those of the headline.
     pub fn breaking_steps(&self, breaches: &[Breach]) -> Vec<EventId> {
         let is_total = breaches.first().is_some_and(|worst| worst.kind == BreachKind::Total);

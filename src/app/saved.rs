@@ -3,7 +3,6 @@
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 mod file;
-mod header;
 mod look;
 mod replacement;
 mod state;

@@ -80,6 +80,7 @@ fn handle(model: &mut Model, message: PageMessage) -> UpdateResult {
             Redraw::Everything
         }
         PageMessage::FaultSearch(message) if message.is_local() => Redraw::Search,
+        PageMessage::Command(Command::KeepSearch(_)) => Redraw::Nothing,
         PageMessage::Saved(message) if message.is_silent() => Redraw::Nothing,
         _ => Redraw::Everything,
     };

@@ -45,6 +45,7 @@ pub struct View {
     pub search: Rc<fault_search::view::FaultSearchView>,
     pub overlay: Option<Overlay>,
     pub picker: Rc<[PickerGroup]>,
+    pub picker_search: Rc<str>,
     pub saved: Rc<saved::view::SavedView>,
     pub import: Rc<import::view::ImportForm>,
     /// The imported diagram that the open text is from.
@@ -136,6 +137,7 @@ fn view_after(model: &Model, before: Option<&View>) -> View {
         search: fault_search::view::view(&model.fault_search, context),
         overlay: session.overlay,
         picker: picker::view::picker(session, &model.comparison.ids(), first),
+        picker_search: session.search.clone(),
         saved: Rc::new(saved::view::view(&model.saved, session)),
         import: Rc::new(import::view::form(&model.import, session)),
         diagram: diagram.map(Rc::new),

@@ -51,7 +51,7 @@ pub const COMFORTABLE: usize = 2_000;
 /// Scenario in a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedScenario {
-    /// The scenario text, byte for byte.
+    /// The scenario text, byte for byte. A link has a stand-in for the password of a pasted `create role`.
     pub text: String,
     pub view: SharedView,
 }
@@ -62,6 +62,10 @@ pub struct SharedScenario {
 pub struct SharedView {
     /// Event at the play head; `None`: the end of the run.
     pub play_head: Option<u32>,
+    /// The selected one of several faults, which the dots are about: its number among the fault lines, from 0.
+    pub fault: Option<u32>,
+    /// The item that a large run follows, unless the run opens with it anyway: its number among the items, from 0.
+    pub item: Option<u32>,
 }
 
 /// Comparison in a link: designs side by side, all with the faults of the open one.
@@ -159,6 +163,16 @@ pub fn encode_comparison(compared: &SharedComparison) -> Result<String, LinkErro
 /// See [`LinkError`].
 pub fn read(received: &str) -> Result<Decoded<Link>, LinkError> {
     read_among(received, scenarios::all())
+}
+
+/// True for a pasted text that is meant as a link, even if it is damaged: an address with a fragment, or a fragment alone.
+pub(crate) fn is_address(text: &str) -> bool {
+    let first = text.split_whitespace().next().unwrap_or_default();
+    let is_fragment = first
+        .strip_prefix('#')
+        .is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
+    let is_alone = text.split_whitespace().nth(1).is_none();
+    (is_fragment || first.contains("://") && first.contains('#')) && (is_alone || read(text).is_ok())
 }
 
 /// Reads one scenario: of a comparison, the open one.

@@ -61,8 +61,6 @@ pub struct PicturedRun<'a> {
     followed: Option<Vec<ItemId>>,
     /// For each event whether it is in the excerpt; empty without one.
     shown: Vec<bool>,
-    /// The event that is stressed in place of the one at the play head.
-    stressed: Option<EventId>,
     language: Language,
 }
 
@@ -83,7 +81,6 @@ impl<'a> PicturedRun<'a> {
             further_losses: story::further_losses(scenario, assessment),
             followed: None,
             shown: Vec::new(),
-            stressed: None,
             language,
         }
     }
@@ -101,12 +98,6 @@ impl<'a> PicturedRun<'a> {
             self.further_losses.clear();
             self.followed = Some(items);
         }
-        self
-    }
-
-    /// Stresses the process and the wire of an earlier event, of which the sentence beside the picture speaks.
-    pub(crate) fn stressing(mut self, event: Option<EventId>) -> PicturedRun<'a> {
-        self.stressed = event;
         self
     }
 

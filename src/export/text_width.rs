@@ -38,6 +38,11 @@ pub fn bold(text: &str) -> i32 {
     measure(text, &BOLD)
 }
 
+/// Width in the type of a slim step, which is 10 pixels high.
+pub fn tiny(text: &str) -> i32 {
+    plain(text) * 10 / SMALL + 1
+}
+
 /// Width of the name of a service.
 pub fn heading(text: &str) -> i32 {
     bold(text) * LARGE / SMALL + 1

@@ -163,6 +163,16 @@ impl<'a> Story<'a> {
                 &self.place(breach.relation),
                 &self.label(&breach.label, &breach.items),
             ),
+            Some((breach, BreachKind::Wrong))
+                if breach.finding == FindingKind::Duplicate && is_over(self.trace, assessment) =>
+            {
+                let item = breach.items.first().map(|item| self.item(*item));
+                texts::story_end_repeated(
+                    language,
+                    &self.place(breach.relation),
+                    &item.unwrap_or(breach.label.clone()),
+                )
+            }
             _ if is_over(self.trace, assessment) => texts::story_end(language).to_owned(),
             _ => texts::story_stopped(language, &texts::duration(self.trace.ended_at, language)),
         })

@@ -68,6 +68,15 @@ fn a_named_change_solves_an_exercise_and_only_a_better_result_is_stored() {
         LessonMessage::Reset(LessonSource::BuiltIn("exercises".to_owned())),
     );
     assert!(effects.contains(&Effect::Store(Preference::Best("faulty-line", None))));
+    let effects = act(
+        &mut model,
+        LessonMessage::UndoReset(LessonSource::BuiltIn("exercises".to_owned())),
+    );
+    assert!(
+        effects
+            .iter()
+            .any(|effect| matches!(effect, Effect::Store(Preference::Best("faulty-line", Some(_)))))
+    );
 }
 
 #[test]

@@ -379,6 +379,16 @@ fn progress_is_stored_for_each_step_and_can_be_reset() {
     let forgotten = Effect::Store(Preference::Step("own/outbox/twice".to_owned(), None));
     assert!(act(&mut later, LessonMessage::Reset(mine.link.source.clone())).contains(&forgotten));
     assert_eq!(step(&later).marks, [None; 4]);
+    assert!(
+        view(&later)
+            .lessons
+            .lessons
+            .last()
+            .is_some_and(|lesson| lesson.can_undo_reset)
+    );
+    let restored = Effect::Store(Preference::Step("own/outbox/twice".to_owned(), Some("missed")));
+    assert!(act(&mut later, LessonMessage::UndoReset(mine.link.source.clone())).contains(&restored));
+    assert_eq!(view(&later).lessons.lessons.last(), Some(mine));
 }
 
 #[test]

@@ -58,9 +58,11 @@ mod random;
 mod random_user;
 mod real_size;
 mod renaming;
+mod same_as_link;
 #[path = "../support/sample.rs"]
 mod sample;
 mod saved;
+mod several_faults;
 mod shared_runs;
 mod step_moves;
 #[path = "../support/storages.rs"]

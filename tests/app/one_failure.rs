@@ -77,10 +77,10 @@ fn assert_points_at_one_failure(text: &str) {
         breach.kind != BreachKind::Wrong || harmed.lines.iter().any(|line| line.items == breach.items),
         "{text}"
     );
-    if let (Some(step), Some(told)) = (breach.event, shown.timeline.head.told) {
-        assert_eq!(told, step, "{text}");
-        assert_eq!(shown.controls.caption, context.story().sentence(step), "{text}");
-        assert!(blocks(&shown).any(|block| block.event == step), "{text}");
+    if let Some((at_head, _)) = context.event_at_head() {
+        assert!(breaches.iter().any(|breach| breach.event == Some(at_head)), "{text}");
+        assert_eq!(shown.controls.caption, context.story().sentence(at_head), "{text}");
+        assert!(blocks(&shown).any(|block| block.event == at_head), "{text}");
     }
 }
 
@@ -129,14 +129,14 @@ fn a_doubled_call_is_told_before_a_doubled_row_but_not_by_the_library() {
 }
 
 #[test]
-fn the_outlined_step_is_the_told_one_although_the_run_opens_later() {
+fn a_run_with_effects_after_its_harm_opens_at_its_end_and_tells_the_harm_there() {
     let shown = view(&just_opened(&system("rides")));
-    let outlined = blocks(&shown).find(|block| Some(block.event) == shown.timeline.head.told);
-    assert_eq!(
-        outlined.map(|block| (&*block.label, &*block.detail)),
-        Some(("call", "Adyen"))
+    assert_eq!(shown.timeline.head.happened, None);
+    let caption = shown.controls.caption.to_string();
+    assert!(
+        caption.ends_with("has reached the outside party Adyen more than once."),
+        "{caption}"
     );
-    assert!(shown.timeline.head.happened > shown.timeline.head.told.map(|told| told + 1));
 }
 
 #[test]

@@ -251,3 +251,33 @@ fn a_comment_is_not_green_if_the_faults_leave_nothing_to_check() {
         comment.verdict
     );
 }
+
+#[test]
+fn a_cancellation_is_not_counted_as_a_payment() {
+    let card = view(&preset("P9")).verdict;
+    assert_eq!(card.chain[0].text, "3 messages in payments");
+    assert!(card.promises.iter().all(|promise| !promise.text.contains("3 payments")));
+    assert_eq!(view(&preset("P3")).verdict.chain[0].text, "1 payment");
+}
+
+#[test]
+fn result_and_why_both_count_the_call_that_a_key_has_stopped() {
+    let card = view(&preset("P4-key")).verdict;
+    let chain = Vec::from_iter(card.chain.iter().map(|link| &*link.text)).join(" → ");
+    assert_eq!(chain, "1 payment → 2 calls to bank → 1 carried out");
+    assert_eq!(card.promises[0].text, chain);
+}
+
+#[test]
+fn a_text_with_an_error_is_shared_only_as_it_is() {
+    let mut model = preset("O1");
+    update(&mut model, Command::Act("share"));
+    finish(&mut model);
+    let mistyped = format!("{}oops\n", model.session.text);
+    update(&mut model, Command::EditText(mistyped.as_str().into()));
+    finish(&mut model);
+    let menu = view(&model).share_menu;
+    assert!(menu.has_errors && menu.result.is_none() && menu.picture.is_none());
+    assert_eq!(*open_at(&menu.address).session.text, mistyped);
+    assert!(menu.snippet.contains(&*model.session.link));
+}

@@ -262,3 +262,15 @@ fn the_german_name_of_a_problem_finds_its_story_among_the_first_three() {
         .collect();
     assert!(missed.is_empty(), "{missed:?}");
 }
+
+#[test]
+fn an_opened_hit_leads_to_its_cure_and_the_search_stays() {
+    let mut model = open_at("");
+    update(&mut model, Command::KeepSearch("mark first".into()));
+    update(&mut model, Command::Open(Opening::Preset("O5".into())));
+    let shown = view(&model);
+    assert_eq!(&*shown.picker_search, "mark first");
+    let cure = shown.header.cure.expect("a cure");
+    assert!(verdict(&preset(cure)).is_healthy());
+    assert_eq!(view(&preset("O10")).header.cure, None);
+}

@@ -35,7 +35,10 @@ fn shared(text: &str) -> SharedScenario {
 fn at_event(text: &str, event: u32) -> SharedScenario {
     SharedScenario {
         text: text.to_owned(),
-        view: SharedView { play_head: Some(event) },
+        view: SharedView {
+            play_head: Some(event),
+            ..SharedView::default()
+        },
     }
 }
 
@@ -630,7 +633,7 @@ fn fault_line() -> impl Strategy<Value = String> {
 proptest! {
     #[test]
     fn any_text_decodes_to_the_same(text in "\\PC{0,200}|(?s:.{0,200})", event in proptest::option::of(any::<u32>())) {
-        let sample = SharedScenario { text, view: SharedView { play_head: event } };
+        let sample = SharedScenario { text, view: SharedView { play_head: event, ..SharedView::default() } };
         prop_assert_eq!(read(&link(&sample)), Ok(sample));
     }
 
@@ -645,7 +648,7 @@ proptest! {
         for (at, line) in faults {
             lines.insert(at.min(lines.len()), line);
         }
-        let sample = SharedScenario { text: lines.concat(), view: SharedView { play_head: event } };
+        let sample = SharedScenario { text: lines.concat(), view: SharedView { play_head: event, ..SharedView::default() } };
         prop_assert_eq!(read(&link(&sample)), Ok(sample));
     }
 

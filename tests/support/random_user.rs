@@ -19,6 +19,9 @@ use crashpoint::engine::simulation::FaultFilter;
 /// Presets beside the stories: other faults, products, several promises, a doubt.
 const OTHERS: [&str; 8] = ["O3", "O13", "O15", "P1", "P7", "P4-key", "B2", "C37-ok"];
 
+/// Name, weight, and the action.
+type Action = (&'static str, u64, fn(&mut RandomUser) -> Option<()>);
+
 pub struct RandomUser {
     pub model: Model,
     /// As the page would have it: drawn again only as far as each update asks.
@@ -93,7 +96,6 @@ impl RandomUser {
 
     /// Does one thing, and returns its name. It may find nothing to do it to.
     pub fn act(&mut self) -> &'static str {
-        type Action = (&'static str, u64, fn(&mut RandomUser) -> Option<()>);
         const ACTIONS: [Action; 14] = [
             ("open", 10, RandomUser::open_preset),
             ("drag", 25, RandomUser::drag),
@@ -113,10 +115,29 @@ impl RandomUser {
             }),
             ("share", 1, |user| user.press(Command::Act("share"))),
         ];
+        self.do_one_of(&ACTIONS)
+    }
+
+    /// The same, but only with the timeline, the switches and the player.
+    #[allow(dead_code, reason = "each test program uses its own part")]
+    pub fn change_the_run(&mut self) -> &'static str {
+        self.do_one_of(&[
+            ("drag", 6, RandomUser::drag),
+            ("add", 5, RandomUser::add_fault),
+            ("remove", 3, RandomUser::remove_fault),
+            ("switch", 2, RandomUser::switch),
+            ("undo", 4, |user| user.press(Command::Undo)),
+            ("redo", 1, |user| user.press(Command::Redo)),
+            ("back", 2, |user| user.press(PlaybackMessage::StepBack)),
+            ("forward", 2, |user| user.press(PlaybackMessage::StepForward)),
+        ])
+    }
+
+    fn do_one_of(&mut self, actions: &[Action]) -> &'static str {
         if self.shown.overlay.is_some() {
             self.send(Command::Show(None));
         }
-        let weighted = ACTIONS.iter().flat_map(|action| (0..action.1).map(move |_| action));
+        let weighted = actions.iter().flat_map(|action| (0..action.1).map(move |_| action));
         let (name, _, action) = **self.random.choose(&Vec::from_iter(weighted)).expect("an action");
         action(self);
         self.wait();

@@ -95,6 +95,8 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
             // A link shows the run.
             (session.tab, session.overlay) = (Tab::CLOSED, None);
             session.open_shared(&shared.text, shared.view.play_head.map(PlayHead::After));
+            session.select(shared.view.fault.map(|fault| fault as usize));
+            session.follow_linked_item(shared.view.item.map(|item| item as usize));
         }
         Opening::Comparison(compared) => {
             if let Some(text) = compared.texts.get(compared.open) {

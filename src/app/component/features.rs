@@ -83,7 +83,8 @@ pub fn overlay(view: &View, send: &Senders) -> Html {
     match (view.overlay, &view.menu) {
         (Some(Overlay::Picker), _) => {
             let picker = html! {
-                <Picker {language} groups={view.picker.clone()} adds={false} chosen={&send.open}>
+                <Picker {language} groups={view.picker.clone()} adds={false} chosen={&send.open}
+                    question={view.picker_search.clone()} asked={send.ask.reform(Command::KeepSearch)}>
                     <SavedScenarios {language} saved={view.saved.clone()} send={&send.saved} ask={&send.ask} />
                 </Picker>
             };
@@ -121,15 +122,14 @@ pub fn overlay(view: &View, send: &Senders) -> Html {
                 .iter()
                 .filter(|button| button.place == Place::Share && button.enabled);
             let menu = html! {
-                <>
-                    <ShareMenu {language} menu={view.share_menu.clone()} send={&send.share_menu} />
-                    <div>{ for predict.map(|predict| html! {
+                <ShareMenu {language} menu={view.share_menu.clone()} send={&send.share_menu}>
+                    { for predict.map(|predict| html! {
                         <p class="sharing-predict">
                             <button type="button" class="button" title={predict.tooltip.clone()} onclick={sends(&send.ask, Command::Act(predict.id))}>{ predict.label }</button>
                             { texts::learn_predict_about(language) }
                         </p>
-                    }) }</div>
-                </>
+                    }) }
+                </ShareMenu>
             };
             dialog("share", texts::share(language), menu)
         }

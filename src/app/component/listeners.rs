@@ -4,7 +4,8 @@ use super::features::Senders;
 use crate::app::core::command::Command;
 use crate::app::core::session::NoticeKind;
 use crate::app::ui::browser;
-use crate::app::{Model, PageMessage, actions, following, saved};
+use crate::app::{Model, PageMessage, actions, following, import, saved};
+use crate::export::link;
 use gloo::events::EventListener;
 
 pub fn listeners(model: &Model, send: &Senders) -> Vec<EventListener> {
@@ -15,12 +16,18 @@ pub fn listeners(model: &Model, send: &Senders) -> Vec<EventListener> {
     let root = send.root.clone();
     let [dragged, dropped] = browser::on_dropped_files(send.saved.reform(saved::SavedMessage::of_files));
     let [reloaded, hidden] = browser::on_leave(&ask.reform(|()| Command::EditDone));
+    let [pressed_again, clicked_again] = browser::drop_second_clicks();
     vec![
+        pressed_again,
+        clicked_again,
         dragged,
         dropped,
         reloaded,
         hidden,
-        browser::on_pasted_text(send.saved.reform(|text| saved::SavedMessage::OpenFiles(vec![text]))),
+        browser::on_pasted_text(
+            is_diagram_or_link,
+            ask.reform(|text: String| Command::OpenPasted(text.into())),
+        ),
         browser::on_new_version(ask.reform(|()| Command::Notify(NoticeKind::NewVersion))),
         browser::on_followed_file(move |texts| {
             if let Some(message) = following::FollowingMessage::of(texts) {
@@ -35,4 +42,9 @@ pub fn listeners(model: &Model, send: &Senders) -> Vec<EventListener> {
             action.is_some()
         }),
     ]
+}
+
+/// Another address, such as that of a bug report, may well be part of a program.
+fn is_diagram_or_link(text: &str) -> bool {
+    import::is_diagram(text) || link::is_address(text) && link::read(text).is_ok()
 }

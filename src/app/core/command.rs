@@ -31,6 +31,10 @@ pub enum Command {
     },
     /// Imports a text that is no scenario: what was pasted on the page, or a file.
     Import(Rc<str>),
+    /// Imports files that were opened together with others, and only stores their scenarios.
+    ImportAll(Vec<Rc<str>>),
+    /// Opens a link, a lesson, scenarios or a text to import.
+    OpenPasted(Rc<str>),
     /// Imports the followed file, with the answers that its last version had.
     ImportAgain(Rc<str>),
     /// Shows a newer version of the followed file.
@@ -105,6 +109,8 @@ pub enum Command {
     /// Opens the program, unless it is in sight.
     ShowProgram,
     CloseGreeting,
+    /// The search of *Examples* has this text when it is opened again.
+    KeepSearch(Rc<str>),
     /// Opens an overlay or, with `None`, closes it.
     Show(Option<Overlay>),
     SetLanguage(Language),

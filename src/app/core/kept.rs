@@ -25,7 +25,7 @@ pub struct InvalidEdit {
     pub text: Rc<str>,
 }
 
-/// The reader's text while the address does not hold it: no link can, or a run that was made from it is on show.
+/// The reader's text while the address does not hold it: no link can, it has a password, or a run that was made from it is on show.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TextBehindAddress {
     /// Without `#`. A reload of this address opens the text.
@@ -47,6 +47,8 @@ pub enum StorageRequest {
     /// Adds texts that are not kept yet.
     Add(Vec<Rc<str>>),
     Remove(KeptScenario),
+    /// Brings back a removed text: under its old number, if that is still free.
+    Restore(KeptScenario),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,6 +108,12 @@ pub fn answer(storage: &mut impl Storage, request: StorageRequest) -> StorageAns
             }
             StorageAnswer::Listed(list(storage))
         }
+        StorageRequest::Restore(kept)
+            if storage.read(kept.key).is_none() && storage.write(kept.key, Some(&kept.text)) =>
+        {
+            StorageAnswer::Listed(list(storage))
+        }
+        StorageRequest::Restore(kept) => answer(storage, StorageRequest::Add(vec![kept.text])),
         StorageRequest::Remove(kept) => {
             let is_known = storage.read(kept.key).as_deref() == Some(&*kept.text);
             if is_known && !storage.write(kept.key, None) {

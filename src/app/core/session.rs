@@ -72,6 +72,8 @@ pub struct Session {
     pub tab: Tab,
     /// The program is not a preset's, and has not been in sight since it came.
     pub is_program_unread: bool,
+    /// The last question in the search of *Examples*.
+    pub search: Rc<str>,
     pub greeting: Greeting,
     pub overlay: Option<Overlay>,
     /// The fragment of what is open, as of the last change that was not part of a drag; empty if no link can hold it.
@@ -135,6 +137,7 @@ impl Session {
                 "" => Greeting::FirstVisit,
                 _ => Greeting::None,
             },
+            search: "".into(),
             overlay: None,
             link: "".into(),
             no_link: None,
@@ -206,7 +209,11 @@ impl Session {
     }
 
     pub fn select(&mut self, marker: Option<MarkerId>) {
+        let before = self.selected;
         self.selected = marker.filter(|marker| *marker < self.loaded.faults.len());
+        if self.selected != before && self.loaded.faults.len() > 1 {
+            self.address.get_or_insert(AddressChange::Replace);
+        }
     }
 
     // --- The play head ------------------------------------------------------------------------------------------------

@@ -58,6 +58,8 @@ pub enum NoticeKind {
     /// Another tab has changed the same text.
     KeptAsCopy,
     NoScenarioInFile,
+    /// The same for one of several files.
+    FileLeftOut,
     NotText(NotText),
     /// The reason why a lesson, a step or a prediction cannot be opened; one line for each error.
     Lesson(Rc<str>),
@@ -75,6 +77,7 @@ pub enum FileNotice {
     Unreadable,
     /// `crashpoint open` has ended.
     Stopped,
+    Locked,
 }
 
 /// Number of a fault line among the text's fault lines, from 0: a marker is its line.

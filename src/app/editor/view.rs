@@ -308,7 +308,7 @@ fn at_head(context: &ViewContext<'_>) -> BTreeMap<u32, Vec<String>> {
         | EventKind::RequestRefused { line } => Some(line),
         _ => None,
     };
-    let lit = context.told_event().and_then(|(id, event)| {
+    let lit = context.event_at_head().and_then(|(id, event)| {
         let is_fault = matches!(event.kind, EventKind::Crash { .. } | EventKind::Pause { .. });
         let earlier = context.run.trace.events[..id as usize].iter().rev();
         let mut earlier = earlier.filter(|other| is_fault && other.instance == event.instance);

@@ -28,6 +28,8 @@ pub struct FaultSearchProps {
 pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProps) -> Html {
     html! {
         <div class="search">
+            // The buttons come first, so that progress and answer do not move them.
+            { buttons(*language, search, send) }
             <p class="search-earlier" hidden={!search.is_outdated}>{ texts::search_outdated(*language) }</p>
             <div class="search-result" hidden={search.answer.is_empty()}>
                 <p class={classes!("search-answer", search.verdict.filter(|_| !search.is_outdated).map(|verdict| format!("tone-{}", verdict.slug())))}>
@@ -41,7 +43,6 @@ pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProp
                 <progress max={search.share.1.max(1).to_string()} value={search.share.0.to_string()} aria-label={texts::search_progress(*language)} />
                 <p class="search-count">{ &search.progress }</p>
             </div>
-            { buttons(*language, search, send) }
             <p class="search-about">{ texts::search_about(*language) }</p>
             { settings(*language, search, send) }
             <div class="search-map">{ map(*language, search, send) }</div>

@@ -6,12 +6,13 @@ use super::table_state::TableState;
 use crate::app::core::carried::CarriedDiagram;
 use crate::app::core::command::Command;
 use crate::app::core::design_text::same_design;
+use crate::app::core::header;
 use crate::app::core::kept::DocumentId;
 use crate::app::core::line_difference::lines_missing_in;
 use crate::app::core::session::{Session, Tab};
 use crate::app::core::values::LineMark;
 use crate::base::texts;
-use crate::import::{ImportSource, TEXT_MAX};
+use crate::import::{FoundDiagram, ImportSource, TEXT_MAX};
 use crate::language::input::{self, TextKind};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -53,22 +54,7 @@ pub struct DiagramChoice {
 
 impl ImportState {
     pub fn set_draft(&mut self, text: Rc<str>) {
-        let clean = (text.len() <= TEXT_MAX).then(|| input::clean(&text, TextKind::Document));
-        let source = clean.as_deref().and_then(ImportSource::of);
-        self.choices = match source {
-            None => Rc::new([]),
-            Some(ImportSource::Diagrams(found)) => {
-                let choices = found.iter().map(|found| DiagramChoice {
-                    title: found.read().title,
-                    lines: first_lines(found.text),
-                });
-                choices.collect()
-            }
-            Some(ImportSource::PostgresLog | ImportSource::Tables) => Rc::new([DiagramChoice {
-                title: String::new(),
-                lines: String::new(),
-            }]),
-        };
+        self.choices = choices(&text);
         self.draft = text;
     }
 
@@ -143,7 +129,10 @@ impl ImportState {
 
     /// Returns the index of the import that has written the open text, or the text that it is an edit of.
     fn find_program(&mut self, session: &Session) -> Option<usize> {
-        let has_written = |import: &mut ImportedText| import.recognise(|own| same_design(&own.text, &session.text));
+        let has_written = |import: &mut ImportedText| {
+            import
+                .recognise(|version| same_design(&header::with_titles_of(&session.text, &version.text), &session.text))
+        };
         let is_edited = |import: &ImportedText| import.document == Some(session.document);
         let found = self.imports.iter_mut().rposition(has_written);
         found.or_else(|| self.imports.iter().rposition(is_edited))
@@ -160,6 +149,33 @@ impl ImportState {
     }
 }
 
+/// Returns what can be imported from a text.
+pub(super) fn choices(text: &str) -> Rc<[DiagramChoice]> {
+    let clean = (text.len() <= TEXT_MAX).then(|| input::clean(text, TextKind::Document));
+    let source = clean.as_deref().and_then(ImportSource::of);
+    match source {
+        None => Rc::new([]),
+        Some(ImportSource::Diagrams(found)) => {
+            let choices = found.iter().map(|found| DiagramChoice {
+                title: found.read().title,
+                lines: first_lines(found.text),
+            });
+            choices.collect()
+        }
+        Some(ImportSource::PostgresLog | ImportSource::Tables) => Rc::new([DiagramChoice {
+            title: String::new(),
+            lines: String::new(),
+        }]),
+    }
+}
+
+/// True for a text that names its notation, as with `sequenceDiagram`, and has no scenario. Arrows alone can be part of a program.
+pub fn is_diagram(text: &str) -> bool {
+    let document = input::clean(text, TextKind::Document);
+    let is_declared = crate::import::diagrams(&document).iter().any(FoundDiagram::is_declared);
+    is_declared && input::scenarios_in_any_text(text).is_empty()
+}
+
 /// The lines that another answer would change, each with the number of its first question.
 fn marks(import: &ImportedText, text: &str) -> BTreeMap<u32, usize> {
     let mut marks = BTreeMap::new();
@@ -170,7 +186,10 @@ fn marks(import: &ImportedText, text: &str) -> BTreeMap<u32, usize> {
     };
     for (question, number) in import.questions().zip(1..) {
         for other in &question.texts {
-            for line in lines_missing_in(other, text).into_iter().filter(is_code) {
+            for line in lines_missing_in(&header::with_titles_of(text, other), text)
+                .into_iter()
+                .filter(is_code)
+            {
                 marks.entry(line).or_insert(number);
             }
         }

@@ -1,13 +1,13 @@
 //! Importing, answering questions, and comparing their answers.
 
-use super::receiving::{import, receive};
+use super::receiving::{self, import, kept, receive};
 use super::rewriting::rewritten;
 use super::source::ImportInput;
 use super::state::ImportState;
-use crate::app::core::carried;
 use crate::app::core::command::{Command, Effect, Opening};
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::{NoticeKind, Overlay, Session};
+use crate::app::core::{carried, header};
 use crate::base::texts;
 use crate::export::link::SharedComparison;
 use crate::export::mermaid;
@@ -24,6 +24,8 @@ pub enum ImportMessage {
     },
     /// A text that was pasted on the page or dropped as a file.
     Receive(Rc<str>),
+    /// Files that were opened together with others. Their scenarios are stored, and none is opened.
+    ReceiveAll(Vec<Rc<str>>),
     /// A version of the followed file.
     Reread(Rc<str>),
     /// Imports one of the diagrams in the field, by its index.
@@ -63,14 +65,15 @@ pub fn update(state: &mut ImportState, message: ImportMessage, session: &Session
             }
             state.set_draft(text);
             match state.choices.len() {
-                1 if is_pasted => import(state, 0),
-                0 if is_pasted => super::receiving::open_scenario(state),
+                1 if is_pasted => kept(import(state, 0)),
+                0 if is_pasted => receiving::open_pasted(state),
                 _ => Vec::new(),
             }
         }
-        ImportMessage::Receive(text) => receive(state, text, session),
+        ImportMessage::Receive(text) => kept(receive(state, text, session)),
+        ImportMessage::ReceiveAll(texts) => receiving::keep_all(state, &texts),
         ImportMessage::Reread(text) => super::rereading::reread(state, text, session),
-        ImportMessage::Import(diagram) => import(state, diagram),
+        ImportMessage::Import(diagram) => kept(import(state, diagram)),
         ImportMessage::ImportExample => {
             state.set_draft(EXAMPLE.into());
             import(state, 0)
@@ -217,28 +220,11 @@ fn compare(state: &ImportState, question: QuestionId, session: &Session) -> Opti
     let answers = question.answers.iter().zip(&question.texts).enumerate();
     let texts = answers.map(|(index, ((answer, _), text))| match index == question.chosen {
         true => session.text.to_string(),
-        false => titled(text, &format!("{asked} {}", answer.text(language)), language.code()),
+        false => header::with_title(text, &format!("{asked} {}", answer.text(language)), language),
     });
     Some(Command::Open(Opening::Comparison(SharedComparison {
         texts: texts.collect(),
         open: question.chosen,
         head: PlayHead::End,
     })))
-}
-
-/// Gives a written scenario another title.
-fn titled(text: &str, title: &str, language: &str) -> String {
-    let title = format!("  title {language} \"{}\"\n", title.replace('"', "\"\""));
-    let lines = text.split_inclusive('\n').filter(|line| !line.starts_with("  title "));
-    let with_title = |line| {
-        [
-            line,
-            if str::starts_with(line, "scenario ") {
-                &title
-            } else {
-                ""
-            },
-        ]
-    };
-    lines.flat_map(with_title).collect()
 }

@@ -135,9 +135,9 @@ fn bar(
             { progress(lesson.marks.iter().copied(), lesson.current) }
             <span class="lesson-place">{ &lesson.place }</span>
             <span class="lesson-ways">
-                <button type="button" class="lesson-back" hidden={is_alone} disabled={!lesson.can_go_back} aria-keyshortcuts="PageUp"
+                <button type="button" class="lesson-back" data-repeats="" hidden={is_alone} disabled={!lesson.can_go_back} aria-keyshortcuts="PageUp"
                     onclick={sends(send, LessonMessage::Back)}>{ texts::learn_back(language) }</button>
-                <button type="button" class="lesson-next" hidden={is_alone} disabled={lesson.next.is_empty()}
+                <button type="button" class="lesson-next" data-repeats="" hidden={is_alone} disabled={lesson.next.is_empty()}
                     onclick={sends(send, LessonMessage::Next)}>{ texts::learn_next(language) }</button>
                 <button type="button" class="lesson-large" aria-pressed={lesson.is_large.to_string()}
                     onclick={sends(send, LessonMessage::ToggleLarge)}>{ texts::learn_large(language) }</button>

@@ -29,6 +29,9 @@ pub struct Progress {
     marks: BTreeMap<String, ProgressMark>,
     /// Fewest changes with which each exercise was solved.
     bests: BTreeMap<String, u32>,
+    /// The marks and results that were reset. They can be restored while the page is open.
+    reset_marks: BTreeMap<String, ProgressMark>,
+    reset_bests: BTreeMap<String, u32>,
 }
 
 /// Id of the built-in lesson whose steps are the exercises.
@@ -55,8 +58,8 @@ fn store(preference: Preference) -> Command {
 impl Progress {
     pub(super) fn new(bests: BTreeMap<String, u32>) -> Progress {
         Progress {
-            marks: BTreeMap::new(),
             bests,
+            ..Progress::default()
         }
     }
 
@@ -100,12 +103,39 @@ impl Progress {
 
     pub(super) fn reset(&mut self, source: &LessonSource, lesson: &Lesson) -> Vec<Command> {
         if is_exercises(source) {
-            self.bests.clear();
+            self.reset_bests.append(&mut self.bests);
             let forget = |exercise: &challenges::Challenge| store(Preference::Best(exercise.id, None));
             return challenges::all().iter().map(forget).collect();
         }
-        let keys = (0..lesson.steps.len()).map(|step| key(source, lesson, step));
-        let known = keys.filter(|key| self.marks.remove(key).is_some());
-        known.map(|key| store(Preference::Step(key, None))).collect()
+        let mut commands = Vec::new();
+        for step in 0..lesson.steps.len() {
+            if let Some((key, mark)) = self.marks.remove_entry(&key(source, lesson, step)) {
+                self.reset_marks.insert(key.clone(), mark);
+                commands.push(store(Preference::Step(key, None)));
+            }
+        }
+        commands
+    }
+
+    pub(super) fn was_reset(&self, source: &LessonSource, lesson: &Lesson) -> bool {
+        match is_exercises(source) {
+            true => !self.reset_bests.is_empty(),
+            false => (0..lesson.steps.len()).any(|step| self.reset_marks.contains_key(&key(source, lesson, step))),
+        }
+    }
+
+    pub(super) fn undo_reset(&mut self, source: &LessonSource, lesson: &Lesson) -> Vec<Command> {
+        let mut commands = Vec::new();
+        if is_exercises(source) {
+            for exercise in challenges::all() {
+                let best = self.reset_bests.remove(exercise.id);
+                commands.extend(best.and_then(|changes| self.improve(exercise.id, changes)));
+            }
+        }
+        for step in 0..lesson.steps.len() {
+            let mark = self.reset_marks.remove(&key(source, lesson, step));
+            commands.extend(mark.map(|mark| self.set(source, lesson, step, mark)));
+        }
+        commands
     }
 }

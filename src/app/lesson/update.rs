@@ -12,6 +12,7 @@ use crate::app::core::session::Session;
 use crate::app::core::slices::SLICE;
 use crate::change::edits::moves::{Direction, move_step};
 use crate::export::link::learning::{LessonSource, Round};
+use crate::lessons::Lesson;
 use crate::lessons::{self, Attempt, Standing, Target, Task};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +24,7 @@ pub enum LessonMessage {
     ToggleLarge,
     /// Forgets the progress in a lesson.
     Reset(LessonSource),
+    UndoReset(LessonSource),
 
     Next,
     Back,
@@ -57,13 +59,8 @@ pub fn update(state: &mut LessonState, message: LessonMessage, session: &Session
             state.is_large = !state.is_large;
             vec![Command::Do(Effect::Store(Preference::LargeType(state.is_large)))]
         }
-        LessonMessage::Reset(source) => {
-            let lesson = match &source {
-                LessonSource::BuiltIn(id) => lessons::find(id),
-                LessonSource::Text(_) => state.own.as_ref().map(|(_, lesson)| &**lesson),
-            };
-            lesson.map_or_else(Vec::new, |lesson| state.progress.reset(&source, lesson))
-        }
+        LessonMessage::Reset(source) => change_progress(state, &source, Progress::reset),
+        LessonMessage::UndoReset(source) => change_progress(state, &source, Progress::undo_reset),
         LessonMessage::Leave => leave(state, session),
         message => match state.visit.as_mut().filter(|visit| visit.document == session.document) {
             Some(visit) => in_step(visit, &mut state.progress, message, session),
@@ -199,4 +196,16 @@ fn advance_check(state: &mut LessonState, session: &Session) -> Vec<Command> {
     let check = state.check.take_if(|check| check.borrow_mut().advance(SLICE));
     let errors = check.map_or_else(Vec::new, |check| check.borrow_mut().errors());
     Vec::from_iter((!errors.is_empty()).then(|| errors_notice(&errors, session.language)))
+}
+
+fn change_progress(
+    state: &mut LessonState,
+    source: &LessonSource,
+    change: fn(&mut Progress, &LessonSource, &Lesson) -> Vec<Command>,
+) -> Vec<Command> {
+    let lesson = match source {
+        LessonSource::BuiltIn(id) => lessons::find(id),
+        LessonSource::Text(_) => state.own.as_ref().map(|(_, lesson)| &**lesson),
+    };
+    lesson.map_or_else(Vec::new, |lesson| change(&mut state.progress, source, lesson))
 }

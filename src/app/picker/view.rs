@@ -31,7 +31,7 @@ pub struct Header {
     pub origin: String,
     /// One or two sentences; may be empty.
     pub about: String,
-    /// The preset that the description leads to, because this one still fails at a crash point.
+    /// The preset that cures the failure of this one.
     pub cure: Option<&'static str>,
     /// "Debezium · outbox relay", as far as the scenario says so.
     pub kind: String,

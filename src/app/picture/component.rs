@@ -52,8 +52,15 @@ impl SystemPicture {
             let wanted = fit::wanted_height(picture, self.width);
             self.is_wanted_new |= std::mem::replace(&mut self.wanted, wanted) != wanted;
         }
-        self.layout = fit::layout(picture, self.width, self.height);
-        self.shown_size = fit::shown_size(picture, &self.layout, self.width, self.height);
+        self.fit_into(picture, self.height);
+        if self.layout.has_cards && self.scrolls() {
+            self.fit_into(picture, self.height.map(|height| height - fit::SIGNS));
+        }
+    }
+
+    fn fit_into(&mut self, picture: &PictureView, height: Option<i32>) {
+        self.layout = fit::layout(picture, self.width, height);
+        self.shown_size = fit::shown_size(picture, &self.layout, self.width, height);
     }
 
     fn is_too_high(&self) -> bool {

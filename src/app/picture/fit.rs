@@ -6,8 +6,8 @@ use crate::export::picture::{Layout, SMALLEST_CARDS_PERCENT, SMALLEST_PERCENT};
 /// The type is 8 pixels high. That is worth it only if the picture is then whole.
 const WHOLE_PERCENT: i32 = 66;
 
-/// Height below cards that scroll sideways. Their signs stand there.
-const SIGNS: i32 = 14;
+/// Height below cards that scroll. Their signs stand there.
+pub const SIGNS: i32 = 20;
 
 /// The size in per cent at which a picture is drawn, given the one at which it would fit.
 fn scale(fitting: i32) -> i32 {

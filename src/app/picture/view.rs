@@ -47,8 +47,7 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
         journeys,
         language,
     )
-    .within(context.loaded.excerpt())
-    .stressing(context.breach_at_opening());
+    .within(context.loaded.excerpt());
     let moment = match context.head {
         PlayHead::After(happened) => happened.checked_sub(1).map_or(Moment::Start, Moment::After),
         PlayHead::End | PlayHead::At(_) => Moment::End,

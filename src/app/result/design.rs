@@ -7,11 +7,10 @@ use crate::app::core::slices::{SLICE, Sliced, WorkMeter};
 use crate::app::run_view::design_summary::{DesignSummary, OutcomeTone};
 use crate::base::texts;
 use crate::change::suggest::DoubtAnswers;
-use crate::export::columns::UndisturbedRun;
 use crate::export::share::with_only_crash;
 use crate::judge::verdict::Verdict;
 use crate::model::program::product::ProductDefault;
-use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
+use crate::model::program::{Fault, Point, RESTART_DEFAULT};
 use crate::search::deciding_defaults::DecidingDefaults;
 use crate::search::{
     CheckStage, CrashHarm, DesignResult, Doubt, KeptChecks, StagedCheck, failed_trial, kept_in_sweeps,
@@ -49,12 +48,8 @@ pub struct DesignState {
 /// Everything that the sweep depends on. Moving a crash changes none of it.
 #[derive(Clone, Debug)]
 struct SweptDesign {
-    scenario: Rc<Scenario>,
-    text: Rc<str>,
+    loaded: Rc<LoadedScenario>,
     kept: Vec<Fault>,
-    undisturbed: Rc<UndisturbedRun>,
-    /// The run on show when the check begins.
-    run: Rc<JudgedRun>,
     checks: KeptChecks,
 }
 
@@ -70,12 +65,14 @@ struct DesignJob {
 
 impl DesignJob {
     fn new(design: &SweptDesign) -> DesignJob {
+        let (loaded, scenario) = (&design.loaded, design.loaded.current_scenario());
+        let length = loaded.undisturbed.events.last().map_or(0, |event| event.at);
         DesignJob {
-            check: design.checks.of(&design.text, &design.scenario, &design.kept),
+            check: design.checks.of(&loaded.text, &scenario, &design.kept),
             unsampled: None,
             samples: Vec::new(),
             answers: Vec::new(),
-            defaults: DecidingDefaults::new(&design.scenario, design.run.trace.faults(), design.run.trace.ended_at),
+            defaults: DecidingDefaults::new(&scenario, &design.kept, length),
         }
     }
 
@@ -117,14 +114,19 @@ impl DesignJob {
 
     fn sample(&mut self, design: &SweptDesign, point: Point) {
         let faults = [&design.kept[..], &[Fault::Crash(point, Some(RESTART_DEFAULT))]].concat();
-        let run = JudgedRun::of(&design.scenario, &faults, EVENTS_AT_ONCE, &design.undisturbed);
+        let run = JudgedRun::of(
+            &design.loaded.scenario,
+            &faults,
+            EVENTS_AT_ONCE,
+            &design.loaded.undisturbed,
+        );
         let events: usize = self.samples.iter().map(|sample| sample.trace.cost()).sum();
         if events + run.trace.cost() > SAMPLE_EVENTS_MAX {
             self.unsampled = Some(VecDeque::new());
             return;
         }
         // Otherwise the first view would explain all samples at once.
-        run.why(&design.scenario);
+        run.why(&design.loaded.scenario);
         self.samples.push(Rc::new(run));
     }
 
@@ -166,7 +168,7 @@ pub struct ShownDesign {
 impl DesignState {
     fn is_of(&self, loaded: &LoadedScenario) -> bool {
         self.of.as_ref().is_some_and(|of| {
-            (Rc::ptr_eq(&of.scenario, &loaded.scenario) || same_design(&of.text, &loaded.text))
+            (Rc::ptr_eq(&of.loaded.scenario, &loaded.scenario) || same_design(&of.loaded.text, &loaded.text))
                 && of.kept == kept_in_sweeps(&loaded.bare_faults())
         })
     }
@@ -216,10 +218,7 @@ impl DesignState {
         }
         let is_same = self.is_of(loaded);
         self.of = Some(SweptDesign {
-            scenario: loaded.scenario.clone(),
-            text: loaded.text.clone(),
-            undisturbed: loaded.undisturbed.clone(),
-            run: loaded.run.clone(),
+            loaded: loaded.clone(),
             checks: session.checks.clone(),
             kept: kept_in_sweeps(&loaded.bare_faults()),
         });

@@ -55,7 +55,7 @@ impl Controls {
 fn caption(context: &ViewContext<'_>) -> Caption {
     let story = context.story();
     let events = &context.run.trace.events;
-    match (context.head, context.told_event()) {
+    match (context.head, context.event_at_head()) {
         (_, Some((event, _))) => story.sentence(event),
         (PlayHead::After(_), None) => story.start(),
         (PlayHead::End | PlayHead::At(_), None) => {

@@ -7,10 +7,12 @@ use crate::app::saved::view::{SavedEntry, SavedView};
 use crate::app::ui::browser;
 use crate::app::ui::icon::tool;
 use crate::app::ui::send::sends;
+use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::base::texts::Language;
 use crate::export::share::flagged_title;
 use crate::model::draft::Draft;
+use std::cmp::Reverse;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -34,33 +36,47 @@ pub fn SavedScenarios(props: &SavedProps) -> Html {
     } = props;
     let language = *language;
     let renamed = use_state_eq(|| None);
-    let changes = (renamed.is_some(), saved.deleted.clone(), saved.scenarios.len());
-    use_effect_with(changes, |(_, deleted, _)| {
-        browser::find_lost_focus(match deleted.as_str() {
-            "" => ".picker-search",
-            _ => ".own-deleted button",
+    let counts = use_mut_ref(|| saved.deleted.len());
+    use_effect_with((renamed.is_some(), saved.deleted.len()), move |&(_, deleted)| {
+        browser::find_lost_focus(match counts.replace(deleted) < deleted {
+            true => ".own-deleted[data-is-last] button",
+            false => ".picker-search",
         });
     });
+    let kept = saved.scenarios.iter().map(|entry| {
+        let row = html! { <li key={entry.key} class="own-entry">{ scenario(props, entry, &renamed) }</li> };
+        (entry.key, row)
+    });
+    let deleted = saved.deleted.iter().enumerate();
+    let deleted = deleted.map(|(index, entry)| (entry.key, deleted_scenario(props, index)));
+    let mut rows = Vec::from_iter(kept.chain(deleted));
+    rows.sort_shared_by_key(|(key, _)| Reverse(*key));
     html! {
         <section class="own">
             <div class="own-head">
                 <h3>{ texts::your_scenarios(language) }</h3>
                 <Files {language} {send} can_save={true} can_save_all={!saved.scenarios.is_empty()} />
             </div>
-            <p class="own-note" hidden={!saved.scenarios.is_empty()}>{ texts::no_own_scenarios(language) }</p>
-            <ul>
-                { for saved.scenarios.iter().map(|entry| html! {
-                    <li key={entry.key} class="own-entry">{ scenario(props, entry, &renamed) }</li>
-                }) }
-            </ul>
-            <p class="own-note" hidden={saved.scenarios.is_empty()}>{ texts::own_may_expire(language) }</p>
-            <p class="own-deleted" role="status">
-                <span>{ &saved.deleted }</span>
-                <button type="button" class="button" hidden={saved.deleted.is_empty()} onclick={sends(send, SavedMessage::Restore)}>
-                    { texts::undo(language) }
-                </button>
-            </p>
+            <p class="own-note" hidden={!rows.is_empty()}>{ texts::no_own_scenarios(language) }</p>
+            <ul>{ for rows.iter().map(|(_, row)| row.clone()) }</ul>
+            <p class="own-note" hidden={rows.is_empty()}>{ texts::own_may_expire(language) }</p>
         </section>
+    }
+}
+
+fn deleted_scenario(
+    SavedProps {
+        language, saved, send, ..
+    }: &SavedProps,
+    index: usize,
+) -> Html {
+    let (sentence, is_last) = (&saved.deleted[index].sentence, index + 1 == saved.deleted.len());
+    html! {
+        <li key={format!("deleted-{index}")} class="own-deleted" data-is-last={is_last.then_some("")}>
+            <span>{ sentence }</span>
+            <button type="button" class="link" aria-label={format!("{sentence} {}", texts::undo(*language))}
+                onclick={sends(send, SavedMessage::Restore(index))}>{ texts::undo(*language) }</button>
+        </li>
     }
 }
 
@@ -108,20 +124,27 @@ struct NameProps {
     done: Callback<Option<String>>,
 }
 
-/// Enter takes the name, Escape and leaving the field keep the old one.
+/// Enter and leaving the field take the name. Escape keeps the old one.
 #[component]
 fn NameField(NameProps { language, title, done }: &NameProps) -> Html {
     let field = use_node_ref();
-    let shown = field.clone();
-    use_effect_with((), move |()| browser::select_field(&shown));
-    let name = use_state_eq(|| title.clone());
-    let typed = name.clone();
-    let oninput = Callback::from(move |event: InputEvent| typed.set(browser::typed_line(&event)));
-    let taken = done.clone();
-    let shown_name = (*name).clone();
+    let (shown, first) = (field.clone(), title.clone());
+    use_effect_with((), move |()| {
+        browser::set_line(&shown, &first);
+        browser::select_field(&shown);
+    });
+    // A field that is removed after a key is left, too.
+    let is_done = use_mut_ref(|| false);
+    let (done, title) = (done.clone(), title.clone());
+    let taken = Callback::from(move |name: Option<String>| {
+        if !is_done.replace(true) {
+            done.emit(name.filter(|name| name.trim() != title));
+        }
+    });
+    let onblur = taken.reform(|event: FocusEvent| Some(browser::typed_line(&event)));
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
-            "Enter" => taken.emit(Some((*name).clone())),
+            "Enter" => taken.emit(Some(browser::typed_line(&event))),
             "Escape" => taken.emit(None),
             // The list moves the focus with the arrows.
             _ => return event.stop_propagation(),
@@ -132,8 +155,7 @@ fn NameField(NameProps { language, title, done }: &NameProps) -> Html {
     });
     let label = texts::scenario_name(*language);
     html! {
-        <input ref={field} type="text" class="own-name" aria-label={label} maxlength="120" value={shown_name}
-            {oninput} {onkeydown} onblur={sends(done, None)} />
+        <input ref={field} type="text" class="own-name" aria-label={label} maxlength="120" {onkeydown} {onblur} />
     }
 }
 

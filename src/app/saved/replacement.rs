@@ -1,5 +1,6 @@
 //! Tells another scenario that replaces the text of the editor from an edit of that text.
 
+use crate::app::core::header::titles;
 use crate::app::core::line_difference::lines_missing_in;
 use crate::base::texts::Language;
 
@@ -18,13 +19,6 @@ pub(super) fn is_other_scenario(old: &str, new: &str, is_pasted: bool) -> bool {
 /// True for what remains if all is selected and a few keys are pressed.
 pub(super) fn is_emptied(text: &str) -> bool {
     !text.trim().contains('\n') && values(text, "scenario").is_empty()
-}
-
-fn titles(text: &str) -> Vec<&str> {
-    let mut titles = values(text, "title");
-    // A column can have this name, too.
-    titles.retain(|title| title.contains('"'));
-    titles
 }
 
 /// Returns the rest of each line that begins with this keyword.

@@ -12,6 +12,7 @@ use crate::app::core::scenario::bare;
 use crate::app::core::session::{NoticeKind, Overlay, Session, StartOptions};
 use crate::base::texts::Language;
 use crate::export::title::Title;
+use crate::language::without_passwords;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -20,8 +21,8 @@ use std::rc::Rc;
 pub struct SavedState {
     /// The latest first, as far as this page knows: other tabs may have changed them.
     pub scenarios: Vec<SavedScenario>,
-    /// Can be restored while the page is open.
-    pub deleted: Option<SavedScenario>,
+    /// Each can be restored while the page is open.
+    pub deleted: Vec<SavedScenario>,
     documents: BTreeMap<DocumentId, SavedDocument>,
     is_picker_open: bool,
     /// The reader has been told that the storage refuses texts.
@@ -174,7 +175,8 @@ impl SavedState {
             true => &document.last,
             false => &session.text,
         };
-        let behind = (session.no_link.is_some() || *text != session.text).then(|| TextBehindAddress {
+        let is_in_address = session.no_link.is_none() && *text == session.text && without_passwords(text) == **text;
+        let behind = (!is_in_address).then(|| TextBehindAddress {
             fragment: session.link.clone(),
             text: text.clone(),
         });
@@ -347,7 +349,18 @@ impl SavedState {
             }
         }
         let kept = saved.kept.clone();
-        self.deleted = Some(saved);
+        self.deleted.push(saved);
+        Some(kept)
+    }
+
+    /// The scenario is listed again at once, so that no row of the list moves.
+    pub fn take_deleted(&mut self, index: usize) -> Option<KeptScenario> {
+        let saved = (index < self.deleted.len()).then(|| self.deleted.remove(index))?;
+        let kept = saved.kept.clone();
+        if self.find(kept.key).is_none() {
+            let at = self.scenarios.partition_point(|other| other.kept.key > kept.key);
+            self.scenarios.insert(at, saved);
+        }
         Some(kept)
     }
 }

@@ -1,6 +1,6 @@
 //! Templates of new scenarios: presets, and texts of their own.
 
-use super::header;
+use crate::app::core::header;
 use crate::app::core::values::Opening;
 use crate::base::texts::{self, Language};
 use crate::catalog::scenarios;

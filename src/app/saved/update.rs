@@ -1,14 +1,16 @@
 //! Messages of the feature.
 
+use super::file;
 use super::state::SavedState;
 use super::template::TEMPLATES;
-use super::{file, header};
 use crate::app::core::command::{Command, Effect, Opening};
+use crate::app::core::header;
 use crate::app::core::kept::{KeptKey, StorageAnswer, StorageRequest};
 use crate::app::core::presets::in_language;
 use crate::app::core::session::{NoticeKind, Overlay, Session};
 use crate::base::texts;
-use crate::language::input;
+use crate::export::link;
+use crate::language::input::{self, TextKind};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,8 +24,8 @@ pub enum SavedMessage {
     RenameOpen(String),
     Duplicate(KeptKey),
     Delete(KeptKey),
-    /// Brings back what was deleted last.
-    Restore,
+    /// Brings back a deleted scenario, by its index among those.
+    Restore(usize),
     /// The texts of files, or a text that was pasted on the page.
     OpenFiles(Vec<String>),
     /// A file that was chosen, or dropped on the page, is no text.
@@ -70,12 +72,11 @@ pub fn update(state: &mut SavedState, message: SavedMessage, session: &Session) 
             let removed = state.delete(key).map(StorageRequest::Remove);
             removed.map(ask).into_iter().collect()
         }
-        SavedMessage::Restore => {
-            let deleted = state.deleted.take();
-            let text = deleted.map(|saved| StorageRequest::Add(vec![saved.kept.text]));
-            text.map(ask).into_iter().collect()
+        SavedMessage::Restore(index) => {
+            let restored = state.take_deleted(index).map(StorageRequest::Restore);
+            restored.map(ask).into_iter().collect()
         }
-        SavedMessage::OpenFiles(files) => open_files(&files),
+        SavedMessage::OpenFiles(files) => open_files(state, &files),
         SavedMessage::RefuseFile(error) => vec![Command::Show(None), Command::Notify(NoticeKind::NotText(error))],
         SavedMessage::SaveFile => {
             let title = in_language(&session.loaded.scenario.title, session.language);
@@ -91,23 +92,50 @@ pub fn update(state: &mut SavedState, message: SavedMessage, session: &Session) 
     }
 }
 
-/// Opens a lesson. Otherwise keeps the scenarios of the files, and opens a single one. Other texts are imported.
-fn open_files(files: &[String]) -> Vec<Command> {
-    if let Some(lesson) = files.iter().find_map(|text| Opening::of_lesson(text)) {
-        return vec![Command::Open(lesson)];
+/// Stores the scenarios of all files. Opens a link, a lesson or a single scenario; several are listed. Other texts are imported.
+fn open_files(state: &SavedState, files: &[String]) -> Vec<Command> {
+    if let [text] = files
+        && link::is_address(text)
+    {
+        return vec![Command::Show(None), Command::OpenLink(text.trim().into())];
     }
-    let texts: Vec<Rc<str>> = files.iter().flat_map(|text| scenarios(text)).collect();
-    let shown = match texts.as_slice() {
-        [] => return vec![Command::Import(files.join("\n").into())],
-        [text] => open(text.clone()),
-        _ => Command::Show(Some(Overlay::Picker)),
-    };
-    vec![ask(StorageRequest::Add(texts)), shown]
+
+    let (mut lessons, mut texts, mut others) = (Vec::new(), Vec::new(), Vec::<Rc<str>>::new());
+    for file in files {
+        match (Opening::of_lesson(file), input::scenarios_in_any_text(file)) {
+            (Some(lesson), _) => lessons.push(lesson),
+            (None, parts) if parts.is_empty() => others.push(file.as_str().into()),
+            (None, parts) => texts.extend(parts.into_iter().map(|part| part.text)),
+        }
+    }
+    // A log and the script of its tables make one scenario.
+    if lessons.is_empty() && texts.is_empty() {
+        return vec![Command::Import(others.join("\n").into())];
+    }
+
+    let texts = as_stored(state, texts);
+    let mut commands = vec![ask(StorageRequest::Add(texts.clone()))];
+    let is_alone = others.is_empty();
+    commands.extend((!is_alone).then_some(Command::ImportAll(others)));
+    match (lessons.into_iter().next(), texts.as_slice()) {
+        (Some(lesson), _) => commands.push(Command::Open(lesson)),
+        (None, [text]) if is_alone => commands.push(open(text.clone())),
+        // A search would hide the list.
+        (None, _) => commands.extend([Command::KeepSearch("".into()), Command::Show(Some(Overlay::Picker))]),
+    }
+    commands
 }
 
-fn scenarios(file: &str) -> Vec<Rc<str>> {
-    let parts = input::scenarios_in_any_text(file);
-    parts.iter().map(|part| part.text.as_str().into()).collect()
+/// Puts the stored text in the place of each that comes back from a file. Saving and reading a file tidy a typed text.
+fn as_stored(state: &SavedState, texts: Vec<String>) -> Vec<Rc<str>> {
+    let tidied = |text: &str| input::clean(text, TextKind::Scenario).trim().to_owned();
+    let stored = state.scenarios.iter().map(|saved| &saved.kept.text);
+    let stored = Vec::from_iter(stored.map(|text| (tidied(text), text)));
+    let find = |text: String| {
+        let twin = stored.iter().find(|(tidy, _)| tidy == text.trim());
+        twin.map_or_else(|| text.into(), |(_, stored)| Rc::clone(stored))
+    };
+    texts.into_iter().map(find).collect()
 }
 
 fn ask(request: StorageRequest) -> Command {

@@ -16,8 +16,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SavedView {
     pub scenarios: Vec<SavedEntry>,
-    /// "“My flow” was deleted."; empty if nothing can be restored.
-    pub deleted: String,
+    pub deleted: Vec<DeletedEntry>,
     pub templates: Vec<TemplateView>,
     /// The latest scenario, which the bare address offers.
     pub resume: Option<SavedEntry>,
@@ -30,6 +29,14 @@ pub struct SavedEntry {
     pub text: Rc<str>,
     pub is_open: bool,
     pub is_draft: bool,
+}
+
+/// A scenario that can be restored. It keeps its row, so that the others do not move.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DeletedEntry {
+    pub key: KeptKey,
+    /// "“My flow” was deleted."
+    pub sentence: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,9 +65,12 @@ fn lists(state: &SavedState, session: &Session) -> SavedView {
     match session.overlay {
         Some(Overlay::Picker) => SavedView {
             scenarios: scenarios(state, session),
-            deleted: state.deleted.as_ref().map_or_else(String::new, |saved| {
-                texts::scenario_deleted(language, &title(saved, language))
-            }),
+            deleted: (state.deleted.iter())
+                .map(|saved| DeletedEntry {
+                    key: saved.kept.key,
+                    sentence: texts::scenario_deleted(language, &title(saved, language)),
+                })
+                .collect(),
             ..SavedView::default()
         },
         Some(Overlay::New) => SavedView {

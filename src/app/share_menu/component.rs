@@ -19,13 +19,18 @@ pub struct ShareMenuProps {
     pub language: Language,
     pub menu: Rc<ShareMenuView>,
     pub send: Callback<ShareMenuMessage>,
+    /// Stands below the forms, where a preview that comes late does not move it.
+    pub children: Html,
 }
 
 #[component]
 pub fn ShareMenu(props: &ShareMenuProps) -> Html {
-    let ShareMenuProps { language, menu, send } = props;
+    let ShareMenuProps {
+        language, menu, send, ..
+    } = props;
     html! {
         <div class="sharing">
+            <p class="sharing-errors" hidden={!menu.has_errors}>{ texts::share_with_errors(*language) }</p>
             <div class="sharing-choices" role="group" aria-label={texts::share(*language)}>
                 { for Pane::offered(menu.is_covered).iter().map(|pane| choice(props, *pane)) }
                 <button type="button" class="sharing-choice sharing-sheet" disabled={menu.address.is_empty()} onclick={sends(send, ShareMenuMessage::OpenSystemSheet)}>
@@ -33,13 +38,19 @@ pub fn ShareMenu(props: &ShareMenuProps) -> Html {
                     <span>{ texts::share_elsewhere(*language) }</span>
                     <small>{ texts::share_elsewhere_hint(*language) }</small>
                 </button>
+                { props.children.clone() }
             </div>
             <div class="sharing-pane" data-pane={format!("{}", menu.pane as u8)}>{ pane(props) }</div>
         </div>
     }
 }
 
-fn choice(ShareMenuProps { language, menu, send }: &ShareMenuProps, pane: Pane) -> Html {
+fn choice(
+    ShareMenuProps {
+        language, menu, send, ..
+    }: &ShareMenuProps,
+    pane: Pane,
+) -> Html {
     let language = *language;
     let (name, hint, icon) = match pane {
         Pane::Link => (
@@ -65,6 +76,7 @@ fn choice(ShareMenuProps { language, menu, send }: &ShareMenuProps, pane: Pane) 
     };
     html! {
         <button key={name} type="button" class="sharing-choice" aria-pressed={(menu.pane == pane).to_string()}
+            disabled={menu.has_errors && !Pane::offered(true).contains(&pane)}
             autofocus={pane == Pane::Link} onclick={sends(send, ShareMenuMessage::Choose(pane))}>
             <Icon drawing={IconPath(icon)} />
             <span>{ name }</span>
@@ -74,7 +86,9 @@ fn choice(ShareMenuProps { language, menu, send }: &ShareMenuProps, pane: Pane) 
 }
 
 fn pane(props: &ShareMenuProps) -> Html {
-    let ShareMenuProps { language, menu, send } = props;
+    let ShareMenuProps {
+        language, menu, send, ..
+    } = props;
     let language = *language;
     match menu.pane {
         Pane::Link | Pane::Embed if menu.address.is_empty() => html! {
@@ -121,7 +135,12 @@ fn pane(props: &ShareMenuProps) -> Html {
 }
 
 /// The title and the button that copies.
-fn head(ShareMenuProps { language, menu, send }: &ShareMenuProps, title: &'static str) -> Html {
+fn head(
+    ShareMenuProps {
+        language, menu, send, ..
+    }: &ShareMenuProps,
+    title: &'static str,
+) -> Html {
     let label = match menu.copy_button {
         CopyButton::Copy => texts::copy(*language),
         CopyButton::Working => texts::comment_working(*language),
@@ -197,7 +216,13 @@ fn diagram(language: Language, menu: &ShareMenuView) -> Html {
     }
 }
 
-fn save(ShareMenuProps { language, menu, send }: &ShareMenuProps, name: &'static str, as_png: bool) -> Html {
+fn save(
+    ShareMenuProps {
+        language, menu, send, ..
+    }: &ShareMenuProps,
+    name: &'static str,
+    as_png: bool,
+) -> Html {
     let svg = menu.picture.clone();
     let message = ShareMenuMessage::SavePicture {
         svg: svg.clone().unwrap_or_default(),

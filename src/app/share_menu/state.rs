@@ -79,7 +79,8 @@ impl ShareMenuState {
             }
             return;
         }
-        if session.cover.hides_design() {
+        // Link and embed carry a text with its errors. The run on show is that of another text.
+        if session.cover.hides_design() || session.is_outdated() {
             (self.of, self.task, self.drawings, self.result) = Default::default();
             if !Pane::offered(true).contains(&self.pane) {
                 self.pane = Pane::Link;

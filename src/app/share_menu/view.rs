@@ -12,6 +12,8 @@ use std::rc::Rc;
 pub struct ShareMenuView {
     pub pane: Pane,
     pub is_covered: bool,
+    /// The text has errors, so there is no run for a comment or a picture.
+    pub has_errors: bool,
     /// The whole link; empty if the program is too long for one.
     pub address: String,
     /// "1,024 characters", or why there is no link.
@@ -71,6 +73,7 @@ pub fn view(
     Rc::new(ShareMenuView {
         pane: state.pane,
         is_covered: session.cover.hides_design(),
+        has_errors: session.is_outdated(),
         address: match session.link.is_empty() {
             true => String::new(),
             false => address(session),

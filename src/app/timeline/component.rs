@@ -6,7 +6,7 @@ use crate::app::core::session::MarkerId;
 use crate::app::run_view::component::Player;
 use crate::app::run_view::controls;
 use crate::app::timeline::TimelineMessage;
-use crate::app::timeline::layout::{Band, Sheet, Sight, TimelineRoom};
+use crate::app::timeline::layout::{Band, Sheet, Sight, TimelineRoom, has_spare_crash};
 use crate::app::timeline::view;
 use crate::app::ui::browser::{self, Viewports};
 use crate::base::texts::{self, Language};
@@ -116,12 +116,15 @@ pub fn Timeline(
     let options = options.borrow().clone();
     let is_too_high = band.scrolls || room.is_narrow;
     *surface.sheet.borrow_mut() = Some(sheet.clone());
-    use_following(timeline, &band, &surface, send);
+    let measured_height = use_following(timeline, &band, &surface, send);
     let scrolled = use_state_eq(|| 0);
     let onscroll = use_callback(scrolled.setter(), |_: Event, scrolled| {
         scrolled.set(browser::lanes_scrolled())
     });
-    let sight = Sight::new(timeline, &band, *scrolled);
+    let sight = Sight {
+        height: measured_height.unwrap_or(band.seen),
+        ..Sight::new(timeline, &band, *scrolled)
+    };
     let has_signs = band.scrolls && !timeline.dragging;
     let zoomed = send.reform(TimelineMessage::Zoom);
     use_effect_with((), move |()| {
@@ -151,6 +154,10 @@ pub fn Timeline(
         .filter(|wire| wire.source.is_some())
         .cloned()
         .collect();
+    let spare = match has_spare_crash(timeline, room) {
+        true => timeline.spare.clone(),
+        false => Vec::new(),
+    };
     let class = classes!(
         "timeline",
         timeline.dragging.then_some("timeline-dragging"),
@@ -163,7 +170,7 @@ pub fn Timeline(
             <div class="timeline-body">
                 // Gives the band its height: the page's policy forbids style attributes.
                 <svg class="timeline-height" width="0" height={band.height.to_string()} aria-hidden="true" />
-                <Tools language={*language} choices={timeline.fault_filter.choices.clone()} spare={timeline.spare.clone()}
+                <Tools language={*language} choices={timeline.fault_filter.choices.clone()} {spare}
                     has_hint={timeline.markers.is_empty()} placed={options.placed.clone()} surface={surface.clone()} {send}>
                     if let Some(items) = &options.items {
                         <ItemRow language={*language} {items} is_menu={room.is_narrow || !items.fit(room.width)} {ask} />
@@ -230,9 +237,14 @@ fn use_room(timeline: &view::Timeline, viewport: &Viewports) -> TimelineRoom {
     *room
 }
 
-/// Keeps the play head and the selected marker in view, whichever has moved.
+/// Keeps the play head and the selected marker in view, whichever has moved. Returns the height of the lanes, once it is measured.
 #[hook]
-fn use_following(timeline: &Rc<view::Timeline>, band: &Rc<Band>, surface: &Surface, send: &Callback<TimelineMessage>) {
+fn use_following(
+    timeline: &Rc<view::Timeline>,
+    band: &Rc<Band>,
+    surface: &Surface,
+    send: &Callback<TimelineMessage>,
+) -> Option<i32> {
     let sheet = &band.sheet;
     let reveal = {
         let (viewport, names) = (surface.viewport.clone(), sheet.names);
@@ -268,10 +280,13 @@ fn use_following(timeline: &Rc<view::Timeline>, band: &Rc<Band>, surface: &Surfa
     let followed = Some(sheet.head_row).filter(|_| timeline.head.is_moved);
     let shown = use_mut_ref(|| None);
     let (timeline, band, viewport) = (timeline.clone(), band.clone(), surface.viewport.clone());
-    use_effect_with((result, followed, is_dragging), move |_| {
+    let measured_height = use_state_eq(|| None);
+    let measured = measured_height.setter();
+    use_effect_with((result, followed, is_dragging, band.seen), move |_| {
         let before = shown.replace(Some(result));
         let is_same_document = before.is_some_and(|(document, ..)| document == timeline.document);
         viewport.scroll_lanes(|scrolled, height| {
+            measured.set(Some(height));
             let sight = Sight {
                 timeline: &timeline,
                 band: &band,
@@ -285,4 +300,5 @@ fn use_following(timeline: &Rc<view::Timeline>, band: &Rc<Band>, surface: &Surfa
             }
         });
     });
+    *measured_height
 }

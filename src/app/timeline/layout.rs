@@ -29,7 +29,7 @@ mod slots;
 mod steps;
 mod tracks;
 
-pub use band::Band;
+pub use band::{Band, has_spare_crash};
 pub use beside::{BUTTON, MarkerTag, MarkerTags};
 pub use carried::CarriedStep;
 pub use dots::{Dot, Dots};
@@ -37,7 +37,7 @@ pub use names::ICON;
 pub use room::TimelineRoom;
 pub use rows::RowPlace;
 pub use shape::{AFTER_NAME, Figure, Shape, Text, TimelineWire};
-pub use sight::{ScrollSign, Sight};
+pub use sight::{HARM_SIGN, ScrollSign, Sight};
 
 use grid::Grid;
 

@@ -7,11 +7,12 @@ use super::snap_points::{self, SnapPoint};
 use super::step_move::KeyedStep;
 use crate::app::core::kept::DocumentId;
 use crate::app::core::lanes::{self, LaneOwner};
+use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::{MarkerId, Session};
 use crate::app::core::slices::SLICE;
 use crate::engine::simulation::FaultFilter;
 use crate::judge::excerpt::Excerpt;
-use crate::model::program::InstanceId;
+use crate::model::program::{Fault, InstanceId};
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]
@@ -23,6 +24,8 @@ pub struct TimelineState {
     pub unprepared: Vec<(usize, usize)>,
     /// The kind of fault that the previews are about.
     pub fault_filter: FaultFilter,
+    /// The kind that the reader has chosen in the menu of the timeline, in place of that of the selected fault.
+    pub(super) chosen_filter: Option<FaultFilter>,
     pub drag: Option<Drag>,
     pub(super) keyed_step: Option<KeyedStep>,
     pub first_drag_done: bool,
@@ -32,7 +35,7 @@ pub struct TimelineState {
     computed: (Rc<str>, FaultFilter),
     /// The excerpt that they cover.
     excerpt: Option<Excerpt>,
-    /// A marker was selected: the previews turn to its kind of fault.
+    /// A marker was selected: a chosen kind of fault gives way to its own.
     follows_selection: bool,
     /// The run is shown whole, also if it is wider than the window.
     pub is_unfolded: bool,
@@ -49,6 +52,7 @@ impl TimelineState {
             preview_queue: None,
             unprepared: Vec::new(),
             fault_filter: FaultFilter::CRASH,
+            chosen_filter: None,
             drag: None,
             keyed_step: None,
             first_drag_done,
@@ -76,33 +80,27 @@ impl TimelineState {
             return;
         }
         if self.document.replace(session.document) != Some(session.document) {
-            (self.zoom, self.is_unfolded) = (0, false);
-            // The dots belong to the scenario's own fault: to its crash, if it has one.
-            let kinds = loaded
-                .faults
-                .iter()
-                .filter_map(|line| snap_points::kind_of(&line.fault, &FaultFilter::CRASH));
-            let own = kinds.min_by_key(|kind| *kind != FaultFilter::CRASH);
-            self.fault_filter = own.unwrap_or(FaultFilter::CRASH);
+            (self.zoom, self.is_unfolded, self.chosen_filter) = (0, false, None);
         }
         let selected = session.selected.and_then(|marker| loaded.faults.get(marker));
-        if let Some(filter) = selected
-            .and_then(|line| snap_points::kind_of(&line.fault, &self.fault_filter))
-            .filter(|_| follows)
-        {
-            self.fault_filter = filter;
-        }
-        let offered = || [FaultFilter::all_of, FaultFilter::by_name_in].map(|kinds| kinds(loaded.program()));
-        if is_other_text && !offered().concat().contains(&self.fault_filter) {
-            self.fault_filter = FaultFilter::CRASH;
-        }
+        let selected = selected.map(|line| &line.fault);
+        self.chosen_filter.take_if(|chosen| {
+            let of_selected = selected.and_then(|fault| snap_points::kind_of(fault, chosen));
+            let offered = || [FaultFilter::all_of, FaultFilter::by_name_in].map(|kinds| kinds(loaded.program()));
+            follows && of_selected.is_some_and(|kind| kind != *chosen)
+                || is_other_text && !offered().concat().contains(chosen)
+        });
+        self.fault_filter = self
+            .chosen_filter
+            .clone()
+            .unwrap_or_else(|| filter_of_text(loaded, selected));
         let filter = &self.fault_filter;
         let changes_strips = || self.previews.changes(loaded, session.selected, filter);
         let is_other_excerpt = self.excerpt.as_ref() != loaded.excerpt();
         if is_other_text || is_other_excerpt {
             self.opened_column = None;
         }
-        if is_other_text || is_other_excerpt || self.computed.1 != *filter || follows && changes_strips() {
+        if is_other_text || is_other_excerpt || self.computed.1 != *filter || changes_strips() {
             let (previews, queue) = compute(loaded, session.selected, filter, &self.previews);
             self.computed = (loaded.text.clone(), filter.clone());
             self.unprepared = previews.to_prepare(loaded);
@@ -168,6 +166,14 @@ impl TimelineState {
     pub(super) fn strip(&self, lane: usize, session: &Session) -> Option<&PreviewStrip> {
         self.previews.strips.get(usize::from(process_of(lane, session)?))
     }
+}
+
+/// The dots are about the selected fault. Without one they are about the crash of the text, or else its first fault.
+fn filter_of_text(loaded: &LoadedScenario, selected: Option<&Fault>) -> FaultFilter {
+    let kind = |fault: &Fault| snap_points::kind_of(fault, &FaultFilter::CRASH);
+    let kinds = loaded.faults.iter().filter_map(|line| kind(&line.fault));
+    let first = || kinds.min_by_key(|kind| *kind != FaultFilter::CRASH);
+    selected.and_then(kind).or_else(first).unwrap_or(FaultFilter::CRASH)
 }
 
 /// The process that a lane belongs to.

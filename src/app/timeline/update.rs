@@ -36,7 +36,7 @@ pub fn update(state: &mut TimelineState, message: TimelineMessage, session: &Ses
     match message {
         TimelineMessage::PutMarker { lane, point } => put_at(state, session, lane, point),
         TimelineMessage::AddMarker { lane, point } => add_at(state, session, lane, point),
-        TimelineMessage::AddFault(filter) => add_where_it_matters(state, session, filter),
+        TimelineMessage::AddFault(filter) => add_where_it_matters(state, session, &filter),
         TimelineMessage::DropCrash { lane, position } => drop_crash(session, lane, position),
         TimelineMessage::CrashService(service) => strike(state, session, service, service_crash::moved_crash(session)),
         TimelineMessage::DropOnBox { marker, part } => match Part::find(session.loaded.program(), &part) {
@@ -109,7 +109,7 @@ fn set_fault_filter(state: &mut TimelineState, session: &Session, filter: FaultF
     }
     let selected = session.selected.and_then(|marker| session.loaded.faults.get(marker));
     let is_other = selected.is_some_and(|line| snap_points::kind_of(&line.fault, &filter).as_ref() != Some(&filter));
-    state.fault_filter = filter;
+    state.chosen_filter = Some(filter);
     is_other.then_some(Command::Select(None)).into_iter().collect()
 }
 
@@ -146,17 +146,20 @@ fn free_points(session: &Session, run: &JudgedRun, filter: &FaultFilter, instanc
     points
 }
 
-fn add_where_it_matters(state: &mut TimelineState, session: &Session, filter: FaultFilter) -> Vec<Command> {
-    // Without a place for it, the line under the lanes says that it cannot happen.
-    state.fault_filter = filter;
-    let added = land(session, &state.fault_filter, &session.loaded.run);
+fn add_where_it_matters(state: &TimelineState, session: &Session, filter: &FaultFilter) -> Vec<Command> {
+    let added = land(session, filter, &session.loaded.run);
     let is_good = added
         .as_ref()
         .is_some_and(|added| added.flaws.is_none() || added.is_harmful() && !added.displaces_fault());
-    if !is_good && let Some(commands) = replace_fault(state, session, added.as_ref()) {
+    if !is_good && let Some(commands) = replace_fault(state, session, filter, added.as_ref()) {
         return commands;
     }
-    added.map_or_else(Vec::new, |added| add(session, added.fault))
+    match added {
+        Some(added) => add(session, added.fault),
+        None => vec![Command::Notify(NoticeKind::AboutEdit(
+            texts::no_points(session.language).into(),
+        ))],
+    }
 }
 
 fn land(session: &Session, filter: &FaultFilter, run: &JudgedRun) -> Option<Landing> {
@@ -166,17 +169,18 @@ fn land(session: &Session, filter: &FaultFilter, run: &JudgedRun) -> Option<Land
 }
 
 /// Puts the new fault in the place of the selected or the last one, unless the `added` one is as good.
-fn replace_fault(state: &TimelineState, session: &Session, added: Option<&Landing>) -> Option<Vec<Command>> {
+fn replace_fault(
+    state: &TimelineState,
+    session: &Session,
+    filter: &FaultFilter,
+    added: Option<&Landing>,
+) -> Option<Vec<Command>> {
     let (loaded, language) = (&session.loaded, session.language);
     let marker = session
         .selected
         .or(loaded.faults.len().checked_sub(1))
         .filter(|_| !session.is_outdated())?;
-    let alone = land(
-        session,
-        &state.fault_filter,
-        &state.previews.snap_points.get(marker)?.run,
-    )?;
+    let alone = land(session, filter, &state.previews.snap_points.get(marker)?.run)?;
     let is_broken = loaded.run.verdict().kind().is_some();
     let hides_failure = added.is_none_or(|added| is_broken && !added.is_harmful());
     if !alone.is_harmful() && !hides_failure {
@@ -185,7 +189,7 @@ fn replace_fault(state: &TimelineState, session: &Session, added: Option<&Landin
 
     let present = &loaded.faults.get(marker)?.fault;
     let replaced = describe::fault(present, loaded.program(), language);
-    if is_broken && !alone.is_harmful() && state.fault_filter.fault_at(&present.location()).as_ref() == Some(present) {
+    if is_broken && !alone.is_harmful() && filter.fault_at(&present.location()).as_ref() == Some(present) {
         let notice = NoticeKind::AboutEdit(texts::fault_no_other_place(language, &replaced).into());
         return Some(vec![Command::Notify(notice), Command::Do(Effect::FocusMarker(marker))]);
     }

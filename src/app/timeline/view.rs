@@ -193,7 +193,6 @@ fn head(context: &ViewContext<'_>) -> Head {
     Head {
         position: context.session.head_position(),
         happened,
-        told: context.told_event().map(|(event, _)| event),
         label: happened.map_or(texts::head_end(context.language).to_owned(), |_| time(context, at)),
         hides_future: context.session.hides_future(),
         is_moved: context.session.playing || happened.is_some() && !context.session.is_at_opening(),

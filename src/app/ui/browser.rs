@@ -26,6 +26,7 @@ mod keys;
 mod picture;
 mod pointer;
 mod scrolling;
+mod second_click;
 mod sheet;
 mod storage;
 mod viewport;
@@ -56,11 +57,13 @@ pub use frame::{
 pub use keys::{is_in, key_name, on_escape_from_menu, on_find, on_presenter_key, on_shortcut};
 pub use picture::{asks_for_rows, has_cards, is_tap_on_item, light_pointed_items, likely_picture_width, picture_room};
 pub use pointer::{
-    Press, capture, carry, closest_attribute, closest_number, is_beside, prevent_touch_scrolling, track_pointer, within,
+    Press, capture, carry, closest_attribute, closest_number, is_beside, is_pointed_at, prevent_touch_scrolling,
+    track_pointer, within,
 };
 pub use scrolling::{
     reveal_first_within, reveal_line, reveal_rightwards, reveal_within, scroll_down_to_line, scroll_to,
 };
+pub use second_click::drop_second_clicks;
 pub use sheet::SheetEntry;
 pub use storage::{all_stored, store, store_in_tab, stored, stored_in_tab, stored_keys};
 pub use viewport::{Viewports, lanes_scrolled, timeline_room};

@@ -151,11 +151,22 @@ impl<'a> Placement<'a> {
         if !matches!(event.kind, EventKind::Restart | EventKind::PassFailed { .. }) {
             return None;
         }
-        let next = (id + 1..self.events.len()).find(|next| self.gets_column(*next))?;
-        let next = &self.events[next];
-        let column = self.own_column(next)?.checked_sub(1)?;
+        let is_stop = |id: usize| matches!(self.events[id].kind, EventKind::Crash { .. } | EventKind::Pause { .. });
+        let next = (id + 1..self.events.len()).find(|next| self.gets_column(*next) || is_stop(*next))?;
+        let ends_span = |span: &TimelineColumn| {
+            let until_next = self.events[next].at - (span.at + span.idle);
+            span.is_break() && span.at <= event.at && until_next.abs() < BREAK_MIN
+        };
+        // A crash or pause stands at the step that it prevents, so what comes before it must stay left of that step.
+        let column = match is_stop(next) {
+            true if !self.has_diverged => {
+                (self.edge..self.columns.stable).find(|column| ends_span(&self.columns.list[*column]))?
+            }
+            true => return None,
+            false => self.own_column(&self.events[next])?.checked_sub(1)?,
+        };
         let span = &self.columns.list[column];
-        let is_within = span.is_break() && span.at <= event.at && span.at + span.idle == next.at;
+        let is_within = ends_span(span) && (is_stop(next) || span.at + span.idle == self.events[next].at);
         is_within.then_some(column)
     }
 

@@ -9,6 +9,8 @@
 //!         | word {"," word}                               a fault line
 //!         | view
 //! view    = "event," N                                    the play head
+//!         | "fault," N                                    the selected fault, from 0
+//!         | "item," N                                     the followed item, from 0
 //! HASH    = 4 digits: hash of the preset's text (CRC-32 modulo 2^20)
 //! CHECK   = 7 digits: checksum of everything before its "/" (CRC-32)
 //! DATA    = the text, compressed (deflate) with the dictionary, in base64url without padding
@@ -28,6 +30,7 @@ use super::reworded::is_reworded;
 use super::{Decoded, LinkError, SharedScenario, SharedView, TEXT_LIMIT, earlier};
 use crate::catalog::scenarios::Preset;
 use crate::language::fault_lines::{Split, is_fault_line, join, split};
+use crate::language::without_passwords;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use miniz_oxide::deflate::core::{CompressorOxide, TDEFLFlush, compress_to_output, create_comp_flags_from_zip_params};
@@ -102,8 +105,10 @@ pub(super) fn write_faults(fragment: &mut String, text: &Split, preset: &Split) 
 }
 
 fn write_view(fragment: &mut String, view: &SharedView) {
-    if let Some(event) = view.play_head {
-        let _ = write!(fragment, "/event,{event}");
+    for (name, number) in [("event", view.play_head), ("fault", view.fault), ("item", view.item)] {
+        if let Some(number) = number {
+            let _ = write!(fragment, "/{name},{number}");
+        }
     }
 }
 
@@ -130,9 +135,9 @@ fn packed_word(word: &str) -> Option<String> {
     (!word.is_empty() && !word.ends_with('#')).then_some(packed)
 }
 
-/// Returns the compressed text in base64url.
+/// Returns the compressed text in base64url. Each text of any link passes through here, so no link has a password.
 pub(super) fn encoded(text: &str) -> String {
-    BASE64.encode(packed(text))
+    BASE64.encode(packed(&without_passwords(text)))
 }
 
 /// Returns the text's part of a deflate stream that begins with the dictionary.
@@ -318,6 +323,12 @@ fn unpacked_word(word: &str) -> String {
 
 /// Returns false if the part does not belong to the view.
 fn read_view(part: &str, view: &mut SharedView) -> Result<bool, LinkError> {
+    if let Some(fault) = part.strip_prefix("fault,").and_then(natural) {
+        return Ok(view.fault.replace(fault).is_none());
+    }
+    if let Some(item) = part.strip_prefix("item,").and_then(natural) {
+        return Ok(view.item.replace(item).is_none());
+    }
     let Some(number) = part.strip_prefix("event,") else {
         return Ok(false);
     };

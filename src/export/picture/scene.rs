@@ -130,8 +130,7 @@ pub(super) fn is_on_message_after(pass: &Pass, event: EventId) -> bool {
 
 impl Scene {
     pub fn of(run: &PicturedRun<'_>, wiring: &Wiring, moment: Moment) -> Scene {
-        let mut now = Now::of(run, moment);
-        now.event = now.event.map(|at_head| run.stressed.unwrap_or(at_head));
+        let now = Now::of(run, moment);
         let is_down = |party: &Party| !matches!(party, Party::Service(_)) && now.world.down_until(*party).is_some();
         let down = wiring.nodes.iter().map(|node| node.party).filter(is_down);
         let instances = wiring.nodes.iter().flat_map(|node| now.shown_instances(node));

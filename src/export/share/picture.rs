@@ -46,11 +46,8 @@ pub fn picture(answer: &Answer, theme: Theme, language: Language) -> String {
     };
     let run = run.within(Excerpt::of_result(scenario, with_items, assessment, why.as_ref()).as_ref());
     let decisive = Decisive::explained(trace, assessment, why.as_ref());
-    // The picture can be later than the breaking step, so that it has every effect. The caption speaks of that step.
-    let breach = decisive.breach.filter(|breach| run.shows(*breach));
-    let run = run.stressing(breach);
     let (moment, caption) = match decisive.opening_among(trace, assessment, &|event| run.shows(event)) {
-        Some(event) => (Moment::After(event), story.sentence(breach.unwrap_or(event))),
+        Some(event) => (Moment::After(event), story.sentence(event)),
         None => {
             let breaches = story::breaches(scenario, trace, assessment, &journeys, language);
             (Moment::End, story.end(assessment, &breaches))

@@ -81,7 +81,9 @@ impl Decisive {
             // If only other items have such effects, the end of the run has their number.
             opening = opening.max(events.into_iter().filter(|event| shows(*event)).max()?);
         }
-        Some(opening)
+        // A step after the harm says nothing about it. The sentence at the end of the run does.
+        let is_breaking = |worst: &Finding| breaking(worst).iter().any(|effect| effect.made == Some(opening));
+        assessment.findings.first().is_none_or(is_breaking).then_some(opening)
     }
 
     /// True if every entry that the result counts is there after this many events.

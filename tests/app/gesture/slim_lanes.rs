@@ -21,7 +21,7 @@ fn worded_in(visit: &Visit, window: usize) -> Vec<(&str, usize)> {
         let steps = row
             .shapes
             .iter()
-            .filter(|shape| has_class(shape, "block") && !shape.texts.is_empty());
+            .filter(|shape| has_class(shape, "block") && !has_class(shape, "slim") && !shape.texts.is_empty());
         if let count @ 1.. = steps.count() {
             lanes.push((row.names[0].text.as_str(), count));
         }
@@ -88,4 +88,17 @@ fn late_results_move_no_dot_and_ask_for_no_room() {
     visit.wait();
     assert_eq!(visit.screens.each_ref().map(Screen::dot_places), places);
     assert_eq!(visit.view.verdict_room, room);
+}
+
+#[test]
+fn slim_steps_have_tiny_words_if_the_width_allows() {
+    let visit = Visit::of(text(include_str!("../../fixtures/page/grace-period.crash")));
+    let sheet = &visit.screens[LAPTOP].band.sheet;
+    let slim = Vec::from_iter(shapes(sheet).filter(|shape| has_class(shape, "slim")));
+    assert!(
+        slim.len() > 10
+            && slim
+                .iter()
+                .all(|shape| shape.texts.len() == 1 && shape.texts[0].width() < shape.width)
+    );
 }

@@ -2,6 +2,7 @@
 
 mod full_storage;
 pub mod looking;
+mod nothing_lost;
 
 use super::*;
 use crashpoint::app::core::kept::{self, KeptKey, Storage, StorageRequest};
@@ -221,7 +222,7 @@ fn files_are_opened_as_people_save_them() {
     let browser = browser(9);
     for (names, title, kept) in [
         (["utf16.crash", "fence.crash", "smart-quotes.crash"], Some("One row"), 1),
-        (["utf16.mmd", "block-quote.md", "no-break-spaces.mmd"], None, 1),
+        (["utf16.mmd", "block-quote.md", "no-break-spaces.mmd"], None, 2),
     ] {
         for name in names {
             let mut tab = Tab::open(&browser, "O3");
@@ -333,10 +334,10 @@ fn scenarios_are_renamed_duplicated_deleted_and_restored() {
     assert_eq!(tab.titles(), ["Other", "Mine"]);
     tab.send(SavedMessage::Delete(key));
     assert_eq!(tab.titles(), ["Other"]);
-    assert!(view(&tab.model).saved.deleted.contains("Mine"));
-    tab.send(SavedMessage::Restore);
-    assert_eq!(tab.titles(), ["Mine", "Other"]);
-    assert_eq!(view(&tab.model).saved.deleted, "");
+    assert!(view(&tab.model).saved.deleted[0].sentence.contains("Mine"));
+    tab.send(SavedMessage::Restore(0));
+    assert_eq!(tab.titles(), ["Other", "Mine"]);
+    assert_eq!(view(&tab.model).saved.deleted, []);
 }
 
 #[test]

@@ -123,6 +123,21 @@ impl Page {
         self.release(pointer).await;
     }
 
+    /// Clicks twice at the centre of the first element of a CSS selector, as fast as a hand does.
+    pub async fn double_click(&self, selector: &str) {
+        let (button, duration) = (MOUSE_BUTTON_LEFT, Duration::from_millis(120));
+        let mut actions = vec![to(self.reach(selector).await)];
+        for _ in 0..2 {
+            actions.extend([
+                PointerAction::Down { button },
+                PointerAction::Up { button },
+                PointerAction::Pause { duration },
+            ]);
+        }
+        self.mouse(actions).await;
+        self.settle().await;
+    }
+
     /// Presses, moves in several steps, and releases.
     pub async fn drag(&self, pointer: Pointer, from: Point, to: Point) {
         self.press_at(pointer, from).await;

@@ -160,3 +160,30 @@ fn a_diagram_becomes_a_sound_design_and_a_comment() {
         }
     });
 }
+
+#[test]
+fn a_diagram_that_is_pasted_into_the_program_is_imported() {
+    with_page(async |page| {
+        page.open("").await;
+        page.caret_after("  at 0s place(1001, 120)").await;
+        let paste = |text: &str| {
+            format!(
+                "const clipboardData = new DataTransfer();
+                 clipboardData.setData('text/plain', {});
+                 return document.activeElement.dispatchEvent(new ClipboardEvent('paste', {{ clipboardData, bubbles: true, cancelable: true }}));",
+                serde_json::json!(text)
+            )
+        };
+        for part_of_program in [
+            "select payload->>'id' from outbox",
+            "https://example.test/issues/1#issuecomment-2",
+        ] {
+            assert_eq!(page.run(&paste(part_of_program)).await, true, "the field gets it");
+        }
+        assert_eq!(
+            page.run(&paste(include_str!("../../fixtures/page/signup.puml"))).await,
+            false
+        );
+        page.wait_for_text(".scenario-title", "Signup with outbox").await;
+    });
+}

@@ -11,6 +11,7 @@
 //! | switches, slider of a number, dragged steps | `switches` |
 //! | menus of the boxes, building by clicks, the bolt on a service | `building` |
 //! | a click after a typed name, Escape, the focus after a menu | `menus` |
+//! | double clicks; nothing moves under the pointer | `pointer` |
 //! | the 16 stories fit the window, and stay still | `one_screen` |
 //! | received links on phone and laptop; Back closes a sheet | `received` |
 //! | system picture; presets as they open, and nothing jumps during their drag | `picture`; `every_preset` |
@@ -91,6 +92,7 @@ mod open;
 mod picker;
 mod picture;
 mod play_head;
+mod pointer;
 mod preferences;
 mod real_size;
 mod received;

@@ -89,7 +89,8 @@ fn a_marker_that_is_not_reached_is_shown_and_kept() {
         let (handle, stop) = (page.handle(0).await, page.cell("Shop", 2).await);
         page.drag(Pointer::Mouse, handle, handle.moved(stop.x - handle.x, 0.0))
             .await;
-        let missing = "Not hit. crash after Shop.commit.2 restart 5s did not happen. The run never gets there.";
+        let missing =
+            "Not hit. This did not happen: Shop crashes after the commit (2nd time). The run never gets there.";
         page.becomes(VERDICT, missing).await;
         let kept = format!("{TEXT}.includes('crash after Shop.commit.2 restart 5s')");
         assert_eq!(page.value(&kept).await, true);

@@ -37,5 +37,7 @@ async (isStory) => {
   for (const store of stores.filter(() => isStory)) expect([store], '.picture-sheet', store.dataset.relation);
 
   const dots = all('.cell[aria-pressed=false] rect').filter((dot) => isInSight(dot, '.timeline-scroller'));
-  return { faults, dot: bolt && all('.marker').length === 1 && dots.length ? middle(dots.at(-1)) : undefined, bands: bands() };
+  // A link can select a fault that does not happen. The dots are then about that one.
+  const hasOwnDots = bolt && all('.marker').length === 1 && !one('.not-reached-selected');
+  return { faults, dot: hasOwnDots && dots.length ? middle(dots.at(-1)) : undefined, bands: bands() };
 }

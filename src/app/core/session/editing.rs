@@ -172,6 +172,7 @@ impl Session {
             | NoticeKind::NotKept
             | NoticeKind::KeptAsCopy
             | NoticeKind::NoScenarioInFile
+            | NoticeKind::FileLeftOut
             | NoticeKind::NotText(_)
             | NoticeKind::Lesson(_)
             | NoticeKind::CopyFailed
@@ -180,7 +181,7 @@ impl Session {
         }
     }
 
-    /// The play head as a link to one scenario carries it. A link without one opens at the decisive step.
+    /// The play head, the selected fault and the followed item as a link to one scenario carries them. A link without a play head opens at the decisive step.
     pub fn shared_view(&self) -> SharedView {
         SharedView {
             play_head: match self.head_in_run() {
@@ -188,6 +189,11 @@ impl Session {
                 PlayHead::After(events) => Some(events),
                 PlayHead::End | PlayHead::At(_) => u32::try_from(self.loaded.run.trace.events.len()).ok(),
             },
+            fault: self
+                .selected
+                .filter(|_| self.loaded.faults.len() > 1)
+                .and_then(|marker| marker.try_into().ok()),
+            item: self.unusual_item().and_then(|item| item.try_into().ok()),
         }
     }
 

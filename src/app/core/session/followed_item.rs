@@ -1,4 +1,4 @@
-//! The item that a large run follows. It is derived from the run unless the reader chooses one, and no link holds it.
+//! The item that a large run follows. It is derived from the run unless the reader chooses one, and stays as long as it suits the run.
 
 use super::{AddressChange, Session};
 use crate::app::core::cover::Cover;
@@ -107,6 +107,28 @@ impl Session {
         self.address = Some(AddressChange::Replace);
     }
 
+    /// Returns the index of the followed item among the listed ones, unless the run opens with that item.
+    pub(super) fn unusual_item(&self) -> Option<usize> {
+        let followed = &self.loaded.excerpt()?.items;
+        if self.highlights()?.excerpt(None).items == *followed {
+            return None;
+        }
+        self.listed_items()
+            .iter()
+            .position(|item| Some(&item.identity) == followed.first())
+    }
+
+    /// Follows the item that a link names by its index, or else the one that the run opens with. The play head stays.
+    pub fn follow_linked_item(&mut self, index: Option<usize>) {
+        let item = index.and_then(|index| self.listed_items().into_iter().nth(index));
+        self.followed = FollowedItem {
+            choice: item.map_or(ItemChoice::Derived, |item| ItemChoice::Item(item.identity)),
+            document: self.document,
+            ..FollowedItem::default()
+        };
+        self.show_chosen_excerpt();
+    }
+
     /// Keeps the excerpt up to date. `harmful` are the failing crash points of the design, as far as they are known.
     pub(crate) fn sync_excerpt(&mut self, harmful: Vec<Point>) {
         if let Some((before, ..)) = self.before_drag.clone() {
@@ -129,6 +151,8 @@ impl Session {
         if is_other_run || self.followed.cover != self.cover || self.followed.harmful != harmful {
             (self.followed.cover, self.followed.harmful) = (self.cover, harmful);
             self.show_chosen_excerpt();
+            // Failing points are known late, and decide whether the link must name the item.
+            self.address.get_or_insert(AddressChange::Replace);
         }
 
         // The log, an explanation and a link can put the play head on any event.
@@ -167,7 +191,8 @@ impl Session {
         self.followed.loaded = Some(self.loaded.clone());
     }
 
-    fn chosen_excerpt(&self) -> Option<Excerpt> {
+    /// None if the run fits.
+    fn highlights(&self) -> Option<Highlights<'_>> {
         let LoadedScenario {
             scenario, run, large, ..
         } = &*self.loaded;
@@ -182,7 +207,11 @@ impl Session {
         if !self.cover.hides_design() {
             highlights = highlights.with_harmful(&self.followed.harmful);
         }
+        Some(highlights)
+    }
 
+    fn chosen_excerpt(&self) -> Option<Excerpt> {
+        let highlights = self.highlights()?;
         let present = self
             .followed
             .loaded

@@ -17,7 +17,7 @@ pub struct GutterProps {
 #[component]
 pub fn Gutter(GutterProps { lines, ask }: &GutterProps) -> Html {
     html! {
-        <div class="gutter">
+        <div class="gutter" data-repeats="">
             { for lines.iter().map(|line| html! { <Number key={line.number} number={line.number} gutter={line.gutter.clone()} {ask} /> }) }
         </div>
     }

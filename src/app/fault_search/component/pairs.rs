@@ -34,7 +34,7 @@ pub fn Pairs(
     // Not before the end: the buttons that pause and cancel the search must stay in sight.
     let shown = drawing.clone();
     use_effect_with(*is_final, move |is_final| {
-        if !is_final {
+        if !is_final || browser::is_pointed_at(&shown) {
             return;
         }
         browser::scroll_to(".pairs");

@@ -76,14 +76,21 @@ fn lesson(props: &LearnProps, lesson: &LessonEntry, is_first: bool) -> Html {
     }
 }
 
-/// Stays without progress, so that it keeps the focus.
+/// After a click the same button undoes it. It stays without progress, so that it keeps the focus.
 fn reset(props: &LearnProps, lesson: &LessonEntry) -> Html {
-    let label = texts::learn_reset(props.language);
-    let is_needless = lesson.steps.iter().all(|step| step.mark.is_none());
+    let source = lesson.link.source.clone();
+    let (label, message) = match lesson.can_undo_reset {
+        true => (
+            texts::learn_undo_reset(props.language),
+            LessonMessage::UndoReset(source),
+        ),
+        false => (texts::learn_reset(props.language), LessonMessage::Reset(source)),
+    };
+    let is_needless = !lesson.can_undo_reset && lesson.steps.iter().all(|step| step.mark.is_none());
     html! {
         <button type="button" class="link learn-reset" aria-label={format!("{label}: {}", lesson.title)}
             aria-disabled={is_needless.then_some("true")} tabindex={is_needless.then_some("-1")}
-            onclick={sends(&props.send, LessonMessage::Reset(lesson.link.source.clone()))}>{ label }</button>
+            onclick={sends(&props.send, message)}>{ label }</button>
     }
 }
 

@@ -30,6 +30,8 @@ pub struct LessonEntry {
     /// "Start", "Continue", and the step that it opens.
     pub button: &'static str,
     pub link: LessonLink,
+    /// Its progress was reset, and no step has been done since.
+    pub can_undo_reset: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -103,6 +105,7 @@ fn entry(state: &LessonState, source: &LessonSource, lesson: &Lesson, language: 
         count: texts::learn_steps_done(language, &marks.len(), &done),
         button,
         link: link_to(source, lesson, index, round),
+        can_undo_reset: done == 0 && state.progress.was_reset(source, lesson),
     }
 }
 

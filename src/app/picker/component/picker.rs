@@ -25,6 +25,11 @@ pub struct PickerProps {
     /// A click adds a design to the comparison: those that are open already cannot be chosen.
     pub adds: bool,
     pub chosen: Callback<Opening>,
+    /// The text that the search begins with.
+    #[prop_or_default]
+    pub question: Rc<str>,
+    #[prop_or_default]
+    pub asked: Callback<Rc<str>>,
     /// The reader's scenarios, shown while nothing is searched.
     #[prop_or_default]
     pub children: Html,
@@ -38,8 +43,17 @@ pub fn Picker(props: &PickerProps) -> Html {
         adds,
         chosen,
         children,
+        ..
     } = props;
-    let question = use_state_eq(String::new);
+    let question = use_state_eq(|| props.question.to_string());
+    let field = use_node_ref();
+    let (opened, first) = (field.clone(), props.question.clone());
+    // The dialog is open by then. Selected, the old question gives way to the first letter of a new one.
+    use_effect_with((), move |()| {
+        browser::set_line(&opened, &first);
+        let selected = (!first.is_empty()).then(|| browser::after(0, move || browser::select_field(&opened)));
+        move || drop(selected)
+    });
     let filter = use_state_eq(PickerFilter::default);
     let index = use_memo(groups.clone(), |groups| SearchIndex::of(entries(groups)));
     let found = found(*language, groups, &index, &question, &filter);
@@ -83,15 +97,19 @@ pub fn Picker(props: &PickerProps) -> Html {
         })
     };
     let oninput = {
-        let question = question.clone();
-        Callback::from(move |event: InputEvent| question.set(browser::typed_line(&event)))
+        let (question, asked) = (question.clone(), props.asked.clone());
+        Callback::from(move |event: InputEvent| {
+            let typed = browser::typed_line(&event);
+            asked.emit(typed.as_str().into());
+            question.set(typed);
+        })
     };
     let label = texts::search_scenarios(*language);
     html! {
         <div class="picker" {onkeydown}>
             <div class="picker-head">
                 // Without `value`: a redraw with an older question would take away the last letters.
-                <input type="search" class="picker-search" autofocus=true autocomplete="off" aria-label={label} placeholder={label} {oninput} />
+                <input ref={field} type="search" class="picker-search" autofocus=true autocomplete="off" aria-label={label} placeholder={label} {oninput} />
             </div>
             <div hidden={is_searched || !has_own}>
                 { has_own.then(|| children.clone()) }

@@ -26,12 +26,12 @@ pub fn Preferences(PreferencesProps { language, theme, ask }: &PreferencesProps)
     let other = next(Language::ALL, *language);
     html! {
         <>
-            <button type="button" class="tool tool-language" data-stays="" title={texts::language(*language)}
+            <button type="button" class="tool tool-language" data-stays="" data-repeats="" title={texts::language(*language)}
                 aria-label={format!("{}: {}", texts::language(*language), language.code())}
                 onclick={sends(ask, Command::SetLanguage(other))}>
                 { language.code().to_uppercase() }
             </button>
-            <button type="button" class="tool tool-theme" data-stays="" title={theme_title.clone()} aria-label={theme_title}
+            <button type="button" class="tool tool-theme" data-stays="" data-repeats="" title={theme_title.clone()} aria-label={theme_title}
                 onclick={sends(ask, Command::SetTheme(next(ThemeChoice::ALL, *theme)))}>
                 <Icon {drawing} />
             </button>

@@ -138,7 +138,7 @@ fn stories(language: Language, stories: &view::Stories, ask: &Callback<Command>)
         let name = story.map_or(fallback, |story| &story.name).to_owned();
         let open = story.map(|story| sends(ask, Command::Open(Opening::Preset(story.id.into()))));
         html! {
-            <button type="button" {class} title={name.clone()} aria-label={name} data-opens={story.map(|story| story.id)}
+            <button type="button" {class} data-repeats="" title={name.clone()} aria-label={name} data-opens={story.map(|story| story.id)}
                 disabled={story.is_none()} onclick={open}><Icon {drawing} /></button>
         }
     };

@@ -6,7 +6,9 @@ use crate::app::core::design_text::same_design;
 use crate::app::core::presets::{self, PresetListing, PresetSummary, in_language};
 use crate::app::core::scenario::bare;
 use crate::app::core::session::Session;
+use crate::app::core::values::Greeting;
 use crate::base::texts;
+use crate::catalog::questions;
 use crate::catalog::{conformance, scenarios};
 use crate::language::edit;
 
@@ -23,7 +25,7 @@ pub struct Heading {
     /// The design that was changed; empty if none was.
     pub origin: String,
     pub about: String,
-    /// The preset whose title the description quotes, if it holds.
+    /// The preset whose title the description quotes, if it holds; else the cure that *Examples* gives.
     pub cure: Option<&'static str>,
     pub checked: String,
     pub change: PresetChange,
@@ -59,11 +61,26 @@ pub fn heading(session: &Session) -> Heading {
         title,
         origin,
 
-        cure: (change == PresetChange::None).then(|| quoted_cure(&about)).flatten(),
+        cure: (change == PresetChange::None)
+            .then(|| quoted_cure(&about).or_else(|| cure_of_example(id, session)))
+            .flatten(),
         about,
         checked: if is_released { checked(session) } else { String::new() },
         change,
     }
+}
+
+/// The front page has its own invitation, and a design that holds needs no cure.
+fn cure_of_example(id: &str, session: &Session) -> Option<&'static str> {
+    let has_failing_point = || {
+        scenarios::design_numbers()
+            .remove(id)
+            .is_some_and(|number| number.holding < number.points)
+    };
+    let mut examples = questions::examples(session.language).into_iter();
+    let example = examples.find(|example| example.broken == id || example.evidence.contains(&id))?;
+    let fails = !session.loaded.run.verdict().is_healthy() || scenarios::fails_trial(id) || has_failing_point();
+    (fails && session.greeting == Greeting::None).then_some(example.cure)
 }
 
 /// Searches the texts: to parse all presets would take too long for each drawing.

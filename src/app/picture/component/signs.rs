@@ -1,4 +1,4 @@
-//! Buttons at the edges of cards that scroll. Each names a card that is out of sight, and leads to it.
+//! Buttons below cards that scroll. Each names a card that is out of sight, and leads to it.
 
 use crate::app::picture::view::PictureView;
 use crate::app::ui::browser::{self, HiddenCard};
@@ -37,5 +37,5 @@ pub(super) fn ScrollSigns(props: &ScrollSignsProps) -> Html {
                 title={label.clone()} aria-label={label} data-arrow={card.arrow} {onclick}><span>{ &card.name }</span></button>
         }
     };
-    hidden.iter().map(button).collect()
+    html! { <div class="picture-signs">{ for hidden.iter().map(button) }</div> }
 }

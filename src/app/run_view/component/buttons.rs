@@ -17,7 +17,7 @@ fn button(button: &Button, ask: &Callback<Command>) -> Html {
         false => "tool".to_owned(),
     };
     html! {
-        <button type="button" {class} title={button.tooltip.clone()} aria-label={(!has_words).then_some(button.label)}
+        <button type="button" {class} data-repeats={(!has_words).then_some("")} title={button.tooltip.clone()} aria-label={(!has_words).then_some(button.label)}
             disabled={!button.enabled} onclick={sends(ask, Command::Act(button.id))}>
             <Icon drawing={IconPath(button.icon)} />
             { for has_words.then(|| html! { <span>{ button.label }</span> }) }

@@ -34,6 +34,13 @@ pub fn BoxMenu(props: &BoxMenuProps) -> Html {
     use_place(&panel, menu, &close);
     use_focus(&panel, content.clone(), menu, props.tray.as_deref());
 
+    // The additions come a moment later, and move all entries.
+    let filled_menu = use_mut_ref(|| None);
+    if !menu.is_busy {
+        filled_menu.replace(Some(menu.number));
+    }
+    let is_filling = *filled_menu.borrow() != Some(menu.number);
+
     let cycled = panel.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Tab" {
@@ -45,7 +52,7 @@ pub fn BoxMenu(props: &BoxMenuProps) -> Html {
         None => html! { <h2>{ &menu.title }</h2> },
     };
     html! {
-        <div ref={panel} class="box-menu" role="dialog" aria-label={menu.title.clone()} tabindex="-1" {onkeydown}
+        <div ref={panel} class={classes!("box-menu", is_filling.then_some("box-menu-filling"))} role="dialog" aria-label={menu.title.clone()} tabindex="-1" {onkeydown}
             data-menu-for={menu.part.as_ref().map(|part| part.key.clone())}>
             <div class="box-menu-head">
                 { heading }

@@ -23,7 +23,7 @@ pub(super) struct OptionsView {
     pub not_reached: Vec<NotReached>,
     pub cut: Option<String>,
     pub items: Option<Rc<ItemChips>>,
-    /// The faults on the timeline, each with its description.
+    /// The faults of the text, each with its description.
     pub placed: Vec<(MarkerId, String)>,
     filter: FaultFilterView,
     marker: Option<Marker>,
@@ -36,12 +36,15 @@ pub(super) struct OptionsView {
 impl OptionsView {
     pub fn of(timeline: &Timeline, controls: &Controls) -> Rc<OptionsView> {
         let selected = timeline.markers.iter().find(|marker| marker.selected);
+        let struck = timeline
+            .markers
+            .iter()
+            .map(|marker| (marker.id, marker.value_text.clone()));
+        let not_reached = timeline.not_reached.iter().map(|fault| (fault.id, fault.text.clone()));
         Rc::new(OptionsView {
             not_reached: timeline.not_reached.clone(),
             cut: timeline.cut.clone(),
-            placed: (timeline.markers.iter())
-                .map(|marker| (marker.id, marker.value_text.clone()))
-                .collect(),
+            placed: struck.chain(not_reached).collect(),
             filter: timeline.fault_filter.clone(),
             marker: selected.or(timeline.markers.first()).cloned(),
             zoom: controls.zoom.clone(),
@@ -149,7 +152,7 @@ fn steps(language: Language, marker: &Marker, send: &Callback<TimelineMessage>, 
     );
     html! {
         <div key="steps" class="fault-steps">
-            <button type="button" class="tool fault-earlier" title={earlier.clone()} aria-label={earlier}
+            <button type="button" class="tool fault-earlier" data-repeats="" title={earlier.clone()} aria-label={earlier}
                 disabled={marker.earlier.is_none()} onclick={nudge(false)}>
                 <Icon drawing={IconPath(icons::BACK)} />
             </button>
@@ -157,7 +160,7 @@ fn steps(language: Language, marker: &Marker, send: &Callback<TimelineMessage>, 
                 <Icon drawing={icon::fault(marker.kind)} />
                 <span class="fault-short">{ &marker.short }</span>
             </span>
-            <button type="button" class="tool fault-later" title={later.clone()} aria-label={later}
+            <button type="button" class="tool fault-later" data-repeats="" title={later.clone()} aria-label={later}
                 disabled={marker.later.is_none()} onclick={nudge(true)}>
                 <Icon drawing={IconPath(icons::FORWARD)} />
             </button>

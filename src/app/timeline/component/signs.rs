@@ -1,7 +1,7 @@
 //! Buttons at the edges of lanes that scroll. Each names a lane that is out of sight, and leads to it.
 
-use super::Surface;
-use crate::app::timeline::layout::{ScrollSign, Sight};
+use super::{Surface, shape};
+use crate::app::timeline::layout::{HARM_SIGN, ScrollSign, Sight};
 use crate::base::texts::{self, Language};
 use yew::prelude::*;
 
@@ -23,12 +23,16 @@ pub(super) fn signs(sight: Sight<'_>, surface: &Surface, language: Language) -> 
                 title={label.clone()} aria-label={label} data-arrow={arrow} {onclick}>{ sign.name }</button>
         }
     };
-    let (edges, drawn) = (sight.edges(), sight.drawn());
+    let (edges, drawn, signs) = (sight.edges(), sight.drawn(), sight.signs());
+    let harm = signs.iter().find_map(|sign| sign.harm.clone());
     html! {
         <>
             { blank("blank-above", drawn.0 - edges.0) }
             { blank("blank-below", edges.1 - drawn.1) }
-            <>{ for sight.signs().into_iter().map(button) }</>
+            <div class="timeline-sheet lanes-harm" hidden={harm.is_none()}>
+                <svg width={sight.band.sheet.width.to_string()} height={HARM_SIGN.to_string()} aria-hidden="true">{ shape::shapes(harm.as_slice()) }</svg>
+            </div>
+            <>{ for signs.into_iter().map(button) }</>
         </>
     }
 }

@@ -27,7 +27,7 @@ pub(super) struct ToolsProps {
     pub spare: Vec<(usize, HalfColumns)>,
     /// The run has no fault at all.
     pub has_hint: bool,
-    /// The faults on the timeline, each with its description.
+    /// The faults of the text, each with its description.
     pub placed: Vec<(MarkerId, String)>,
     pub surface: Surface,
     pub send: Callback<TimelineMessage>,

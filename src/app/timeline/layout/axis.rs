@@ -42,21 +42,42 @@ pub fn shapes(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Vec<Shape> 
         return divider(timeline, grid, place).into_iter().collect();
     }
     let flags = flags(timeline, grid, place);
-    let mut free = 0;
+    let mut free = if place.line == 0 { tools_end(timeline) } else { 0 };
     let mut shapes = Vec::new();
     for (index, (column, slot)) in timeline.columns.iter().zip(&grid.plan.slots).enumerate() {
-        let text = Text::new("quiet", slot.own.left, place.height / 2, &column.time);
+        if column.time.is_empty() {
+            continue;
+        }
+        // A time holds up to the next idle span, so it can step aside that far.
+        let next_span = grid.plan.slots[index..].iter().find(|slot| slot.is_break);
+        let is_in_time = slot.own.left >= free || next_span.is_none_or(|span| free < span.own.left);
+        let text = Text::new("quiet", slot.own.left.max(free), place.height / 2, &column.time);
         let right = text.x + text.width();
         let is_free = slot.own.line == place.line
-            && text.x >= free
+            && is_in_time
             && right < grid.width
             && flags.iter().all(|flag| right + 4 < flag.x || flag.right() + 4 < text.x);
-        if is_free && !column.time.is_empty() && !slot.is_folded && is_revealed(timeline, index) {
+        if is_free && !slot.is_folded && is_revealed(timeline, index) {
             free = right + 10;
             shapes.push(Shape::words("tick", text));
         }
     }
     shapes
+}
+
+/// Right edge of *+ Fault*, the spare crash and its hint, which stand on the axis (`style/faults.css`).
+fn tools_end(timeline: &Timeline) -> i32 {
+    const AROUND_BUTTON: i32 = 48;
+    const SPARE: i32 = 38;
+    const AROUND_HINT: i32 = 28;
+    if timeline.items.is_some() || timeline.spare.is_empty() {
+        return 0;
+    }
+    let hint = match timeline.markers.is_empty() {
+        true => text_width::bold(texts::drag_spare(timeline.language)) + AROUND_HINT,
+        false => 0,
+    };
+    text_width::plain(texts::fault(timeline.language)) + AROUND_BUTTON + SPARE + hint
 }
 
 fn divider(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Shape> {

@@ -49,7 +49,7 @@ struct PlacedRun {
 pub struct Band {
     pub height: i32,
     /// The part of the height that the lanes have.
-    pub(super) seen: i32,
+    pub seen: i32,
     pub sheet: Rc<Sheet>,
     /// The lanes are higher than their part of the band.
     pub scrolls: bool,
@@ -198,9 +198,15 @@ fn has_remarks(timeline: &Timeline) -> bool {
     !timeline.not_reached.is_empty() || timeline.cut.is_some()
 }
 
+/// A phone has no height for the spare crash if the faults of the text break a run without it.
+pub fn has_spare_crash(timeline: &Timeline, room: TimelineRoom) -> bool {
+    let is_needless = room.is_narrow && !timeline.markers.is_empty() && timeline.fault_filter.breaks_anyway;
+    !timeline.spare.is_empty() && !is_needless
+}
+
 /// The tools stand beside the axis, unless they need a row of their own.
 fn tools_height(timeline: &Timeline, room: TimelineRoom) -> i32 {
-    if room.is_narrow && !timeline.spare.is_empty() {
+    if room.is_narrow && has_spare_crash(timeline, room) {
         SPARE_ROW
     } else if timeline.items.is_some() {
         ITEMS_ROW

@@ -86,7 +86,8 @@ impl MarkerTags {
         };
 
         let is_told = !timeline.head.hides_future && timeline.curtain.is_none();
-        let is_previewed = is_told && timeline.fault_filter.marker == Some(marker.id);
+        let is_blame_elsewhere = timeline.markers.iter().any(|other| other.blamed_for.is_some());
+        let is_previewed = is_told && timeline.fault_filter.marker == Some(marker.id) && !is_blame_elsewhere;
         let current = dots
             .iter()
             .find(|dot| is_previewed && dot.is_current && dot.cell.verdict.is_some());
@@ -100,13 +101,11 @@ impl MarkerTags {
             // The hint is not seen then.
             line = bare;
         }
-        let outcome = current.map(|dot| {
-            line.tag(
-                &dot.cell.word,
-                format!("marker-outcome tone-{}", dot.cell.slug),
-                is_left,
-            )
-        });
+        let outcome = match marker.blamed_for.filter(|_| is_told) {
+            Some(verdict) => Some((verdict.word(timeline.language).to_lowercase(), verdict.slug())),
+            None => current.map(|dot| (dot.cell.word.clone(), dot.cell.slug)),
+        };
+        let outcome = outcome.map(|(word, slug)| line.tag(&word, format!("marker-outcome tone-{slug}"), is_left));
 
         let (left, right) = line.take(2 * BUTTON, !is_left);
         let mut buttons = [left + BUTTON / 2, right - BUTTON / 2];

@@ -2,10 +2,14 @@
 
 use super::fit::{MARGIN, Plan, Spot};
 use super::rows::{Heights, RowPlace};
+use super::slots::BAR_MAX;
 use super::slots::{SlotExtent, TimeSlot};
 use super::{HANDLE, Pin, TimelineRoom};
 use crate::app::timeline::view::{PassRole, Timeline, Weight};
 use crate::export::columns::HalfColumns;
+
+/// Height of a slim step with tiny words. It fits the lowest row.
+const WORDED_BAR: i32 = 12;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grid {
@@ -44,7 +48,11 @@ impl Grid {
     /// Top and height of a slim step within its row.
     pub fn bar_extent(&self, row: &RowPlace) -> (i32, i32) {
         let (top, height) = row.content;
-        (top + (height - self.heights.bar()) / 2, self.heights.bar())
+        match self.plan.spacing.bar.is_some_and(|bar| bar > BAR_MAX) {
+            true if row.is_slim => (top, WORDED_BAR),
+            true => (top + (height - WORDED_BAR) / 2, WORDED_BAR),
+            false => (top + (height - self.heights.bar()) / 2, self.heights.bar()),
+        }
     }
 
     /// Top and height of the step of a slot within its row.

@@ -99,6 +99,13 @@ impl Shape {
         self
     }
 
+    #[must_use]
+    pub fn moved_down(mut self, distance: i32) -> Shape {
+        self.y += distance;
+        self.texts.iter_mut().for_each(|text| text.y += distance);
+        self
+    }
+
     pub fn right(&self) -> i32 {
         self.x + self.width
     }
@@ -129,9 +136,10 @@ impl Text {
 
     pub fn width(&self) -> i32 {
         let between = i32::from(!self.name.is_empty() && !self.text.is_empty()) * AFTER_NAME;
-        let text = match self.class.contains("strong") {
-            true => text_width::bold(&self.text),
-            false => text_width::plain(&self.text),
+        let text = match self.class {
+            class if class.contains("strong") => text_width::bold(&self.text),
+            class if class.contains("tiny") => text_width::tiny(&self.text),
+            _ => text_width::plain(&self.text),
         };
         text_width::bold(&self.name) + between + text
     }

@@ -1,11 +1,13 @@
 //! The part of the lanes that is seen if they scroll, and the signs that lead to the rest.
 
-use super::{Band, HANDLE, LaneRow, RowPlace};
+use super::{Band, HANDLE, LaneRow, RowPlace, Shape};
 use crate::app::timeline::view::{PassRole, Timeline};
 use std::rc::Rc;
 
 /// Height of a sign.
 const SIGN: i32 = 18;
+/// Height of a sign that shows the harm.
+pub const HARM_SIGN: i32 = 22;
 /// Extent of a name above and below its base line.
 const NAME: (i32, i32) = (10, 3);
 
@@ -31,6 +33,8 @@ pub struct ScrollSign {
     pub has_breach: bool,
     /// The scroll offset at which that lane is seen.
     pub target: i32,
+    /// The bar of the harm, which stands beside the sign. It is measured from the top of the sign.
+    pub harm: Option<Shape>,
 }
 
 impl<'a> Sight<'a> {
@@ -71,7 +75,43 @@ impl<'a> Sight<'a> {
         let (top, bottom) = self.edges();
         let parts = whole_row.into_iter().chain(breach.as_ref().map(steps_of));
         let mut with_bolt = parts.map(|part| (bolt.0.min(part.0), bolt.1.max(part.1)));
-        self.revealing(with_bolt.find(|both| both.1 - both.0 <= bottom - top).unwrap_or(bolt))
+        let above_sign = (bolt.0, bolt.1 + self.harm_below(bolt).map_or(0, |_| HARM_SIGN));
+        self.revealing(
+            with_bolt
+                .find(|both| both.1 - both.0 <= bottom - top)
+                .unwrap_or(above_sign),
+        )
+    }
+
+    /// The first bar of a breach below the bolt, with its row, if a phone has the height for both.
+    fn harm_below(self, bolt: (i32, i32)) -> Option<(&'a LaneRow, &'a Shape)> {
+        let sheet = &self.band.sheet;
+        if !sheet.grid.is_narrow || bolt.1 - bolt.0 + HARM_SIGN > self.height {
+            return None;
+        }
+        let is_harm = |shape: &&Shape| shape.class.contains("breach") && !shape.texts.is_empty();
+        let mut stores = sheet
+            .rows
+            .iter()
+            .filter(|row| row.place.tracks > 0 && row.place.top > bolt.0);
+        stores.find_map(|row| Some((&**row, row.shapes.iter().find(is_harm)?)))
+    }
+
+    /// A phone seldom has the fault and its harm in sight together. The lower sign then shows the harm.
+    fn harm_sign(self) -> Option<ScrollSign> {
+        let (bolt, (top, bottom)) = (self.bolt()?, self.edges());
+        let (row, bar) = self.harm_below(bolt)?;
+        let breaking = self.breaking_row().map(|row| steps_of(&row.place));
+        let is_seen = row.place.bottom() <= bottom || breaking.is_some_and(|(from, to)| top <= from && to <= bottom);
+        let covers_bolt = bolt.0 < bottom && bolt.1 > bottom - HARM_SIGN;
+        (!is_seen && !covers_bolt).then(|| ScrollSign {
+            is_below: true,
+            is_at_right: false,
+            name: row.names[0].text.clone(),
+            has_breach: true,
+            target: self.revealing((row.place.top, row.place.bottom())).scrolled,
+            harm: Some(bar.clone().moved_down((HARM_SIGN - bar.height) / 2 - bar.y)),
+        })
     }
 
     /// Scrolls no further than needed to see a stretch and, if there is room, to keep the signs off its names.
@@ -94,6 +134,7 @@ impl<'a> Sight<'a> {
             return (top, bottom);
         }
 
+        let bottom = bottom - self.harm_sign().map_or(0, |_| HARM_SIGN);
         let results = [self.bolt(), self.breaking_row().map(|row| steps_of(&row.place))];
         let is_whole = |row: &&Rc<LaneRow>| {
             let place = row.place;
@@ -121,6 +162,7 @@ impl<'a> Sight<'a> {
         let (top, bottom) = self.edges();
         let mut base_lines = row.names.iter().map(|name| row.place.top + name.y);
         match is_below {
+            true if self.harm_sign().is_some() => false,
             true => bottom < self.band.sheet.height && base_lines.any(|y| y + NAME.1 > bottom - SIGN),
             false => top > 0 && base_lines.any(|y| y - NAME.0 < top + SIGN),
         }
@@ -130,9 +172,10 @@ impl<'a> Sight<'a> {
     fn has_room_for_sign(self, row: &LaneRow) -> bool {
         let sheet = &self.band.sheet;
         let widest_sign = sheet.names + SIGN;
-        row.shapes
-            .iter()
-            .all(|shape| shape.right() + widest_sign <= sheet.width)
+        let is_written =
+            |shape: &&Shape| sheet.grid.is_narrow || shape.class.starts_with("block") || !shape.texts.is_empty();
+        let mut shapes = row.shapes.iter().filter(is_written);
+        shapes.all(|shape| shape.right() + widest_sign <= sheet.width)
     }
 
     pub fn signs(self) -> Vec<ScrollSign> {
@@ -148,7 +191,7 @@ impl<'a> Sight<'a> {
         let below: Vec<&LaneRow> = lanes.filter(|row| steps_of(&row.place).1 > bottom).collect();
         self.sign(&above, false)
             .into_iter()
-            .chain(self.sign(&below, true))
+            .chain(self.harm_sign().or_else(|| self.sign(&below, true)))
             .collect()
     }
 
@@ -168,10 +211,13 @@ impl<'a> Sight<'a> {
         let row = breaking.or(unseen).or(hidden.first().copied())?;
         let furthest = hidden.last()?.place;
         let beyond = self.revealing((furthest.top, furthest.bottom()));
-        let covered = drawn().find(|row| self.has_name_under_sign(row, is_below));
-        let is_at_right = covered.is_some_and(|row| self.has_room_for_sign(row));
+        // A wide page also draws the rows that its edges cut.
+        let rows = self.band.sheet.rows.iter();
+        let in_sight = rows.filter(|row| top < row.place.bottom() && row.place.top < bottom);
+        let covered = Vec::from_iter(in_sight.filter(|row| self.has_name_under_sign(row, is_below)));
+        let is_at_right = !covered.is_empty() && covered.iter().all(|row| self.has_room_for_sign(row));
         // Only the way to the breaking step is worth a name of a phone's few rows.
-        if self.band.sheet.grid.is_narrow && covered.is_some() && !is_at_right && breaking.is_none() {
+        if self.band.sheet.grid.is_narrow && !covered.is_empty() && !is_at_right && breaking.is_none() {
             return None;
         }
         Some(ScrollSign {
@@ -180,17 +226,22 @@ impl<'a> Sight<'a> {
             name: row.names[0].text.clone(),
             has_breach: breaking.is_some(),
             target: beyond.revealing((row.place.top, row.place.bottom())).scrolled,
+            harm: None,
         })
     }
 
-    /// Top and bottom of the selected marker, or else of the first, with its step.
+    /// Top and bottom of the selected marker with its step; else of the one that the dots are about, or of the first.
     pub fn bolt(self) -> Option<(i32, i32)> {
-        let sheet = &self.band.sheet;
-        let selected = self
-            .timeline
-            .markers
+        let (sheet, markers) = (&self.band.sheet, &self.timeline.markers);
+        let with_dots = || {
+            markers
+                .iter()
+                .position(|marker| self.timeline.fault_filter.marker == Some(marker.id))
+        };
+        let selected = markers
             .iter()
             .position(|marker| marker.selected)
+            .or_else(with_dots)
             .unwrap_or(0);
         let pin = (*sheet.markers.get(selected)?)?;
         let row = sheet.grid.row(pin.line, self.timeline.markers[selected].lane)?;

@@ -10,7 +10,7 @@ mod cell;
 use crate::app::timeline::view::{BlockForm, StepBlock, TransactionStep};
 use crate::export::columns::Fold;
 use bars::WidenedBreak;
-pub use cell::{Cell, DOTS_APART, Spacing, THIN, Wording, cells};
+pub use cell::{BAR_MAX, Cell, DOTS_APART, Spacing, THIN, Wording, cells};
 use std::ops::Range;
 
 /// Width of an idle span, and of a fold.

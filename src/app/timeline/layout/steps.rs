@@ -50,7 +50,11 @@ impl Painter<'_> {
     }
 
     fn middle(&self) -> i32 {
-        self.place.content.0 + self.place.content.1 / 2
+        let (top, height) = match self.place.is_slim {
+            true => self.grid.bar_extent(self.place),
+            false => self.place.content,
+        };
+        top + height / 2
     }
 
     /// Height of words on the life line. A slim row has it too near its edge.
@@ -289,7 +293,7 @@ impl Painter<'_> {
             _ => "",
         };
         let is_real = block.class != BlockClass::Prevented;
-        let now = if is_real && self.timeline.head.told == Some(block.event) {
+        let now = if is_real && self.timeline.head.happened == Some(block.event + 1) {
             " now"
         } else {
             ""
@@ -312,6 +316,10 @@ impl Painter<'_> {
         if is_slim {
             (shape.y, shape.height) = self.grid.bar_extent(self.place);
             (shape.step, shape.opens) = (None, Some(block.column));
+            let words = self.grid.plan.spacing.tiny_words(block);
+            if let Some(words) = words.filter(|words| text_width::tiny(words) < shape.width) {
+                shape = shape.saying("middle tiny", &words);
+            }
             if shape.title.is_empty() {
                 shape.title = format!("{} {}", block.label, block.detail);
             }

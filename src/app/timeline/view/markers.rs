@@ -3,6 +3,7 @@
 use super::{Marker, NotReached, TimelineContext};
 use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::core::session::MarkerId;
+use crate::app::timeline::harm::HarmAmount;
 use crate::export::columns::HalfColumns;
 use crate::judge::describe;
 use crate::model::program::{Fault, FaultKind, FaultLocation, Point, Side};
@@ -45,7 +46,26 @@ pub(super) fn markers(context: &TimelineContext<'_>) -> (Vec<Marker>, Vec<NotRea
             }),
         }
     }
+    if let Some(culprit) = culprit(context, &markers) {
+        markers[culprit].blamed_for = Some(context.run.verdict());
+    }
     (markers, not_reached)
+}
+
+/// Returns the index of a marker without which the harm does not happen, if the dots are about one that has no part in it.
+fn culprit(context: &TimelineContext<'_>, markers: &[Marker]) -> Option<usize> {
+    let (previews, harm) = (&context.state.previews, HarmAmount::of(&context.run.assessment));
+    let is_needed = |marker: MarkerId| {
+        let without = previews
+            .snap_points
+            .get(marker)
+            .map(|points| HarmAmount::of(&points.run.assessment));
+        without.is_some_and(|without| !harm.is_of_same_kind(&without) || harm.exceeds(&without))
+    };
+    if context.run.findings().is_empty() || previews.marker.is_some_and(is_needed) {
+        return None;
+    }
+    markers.iter().position(|marker| is_needed(marker.id))
 }
 
 /// A marker on the timeline; none if the run does not get to it.
@@ -74,6 +94,7 @@ fn marker(context: &TimelineContext<'_>, id: MarkerId, fault: &Fault, line: u32)
         now: now.unwrap_or(0),
         selected: context.session.selected == Some(id),
         dragging,
+        blamed_for: None,
         has_dots: fault.location().step().is_some(),
         short: describe::short_place(&fault.location(), context.language),
         earlier: neighbour(-1),

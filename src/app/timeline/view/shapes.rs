@@ -8,6 +8,7 @@ use crate::app::run_view::items::ItemTag;
 use crate::base::fact::EventId;
 use crate::base::texts::Language;
 use crate::export::columns::{Fold, HalfColumns};
+use crate::judge::verdict::Verdict;
 use crate::model::program::FaultKind;
 use std::rc::Rc;
 
@@ -55,8 +56,6 @@ pub struct Head {
     pub position: HalfColumns,
     /// Number of events before it; none at the end of the run.
     pub happened: Option<u32>,
-    /// The step that the player tells. When a run opens, that can be an earlier one.
-    pub told: Option<EventId>,
     /// "15 s", "end".
     pub label: String,
     /// The run is being played or is covered, so later events are not drawn.
@@ -358,6 +357,8 @@ pub struct Marker {
     pub now: usize,
     pub selected: bool,
     pub dragging: bool,
+    /// The verdict of the run, if this fault causes it and the one that the dots are about does not. The tag then stands here.
+    pub blamed_for: Option<Verdict>,
     /// It is named after a step, so its snap points are dots.
     pub has_dots: bool,
     /// "before publish": what the phone's control says between its two buttons.

@@ -38,18 +38,21 @@ pub fn on_dropped_files(done: Callback<ReadFiles>) -> [EventListener; 2] {
     [listen("dragover", None), listen("drop", Some(done))]
 }
 
-/// Reads texts that are pasted anywhere but in a text field.
-pub fn on_pasted_text(pasted: Callback<String>) -> EventListener {
-    EventListener::new(&window(), "paste", move |event| {
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        if target.is_some_and(|target| target.matches("input, textarea").unwrap_or(false)) {
-            return;
-        }
+/// Reads texts that are pasted anywhere but in a text field. Of the program's field it takes those that are `no_program`.
+pub fn on_pasted_text(no_program: fn(&str) -> bool, pasted: Callback<String>) -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(&window(), "paste", options, move |event| {
         // The type of the event would be a further part of the download.
         let data = js_sys::Reflect::get(event, &"clipboardData".into());
         let data = data.ok().and_then(|data| data.dyn_into::<DataTransfer>().ok());
         let text = data.and_then(|data| data.get_data("text/plain").ok());
-        if let Some(text) = text.filter(|text| !text.trim().is_empty()) {
+        let Some(text) = text.filter(|text| !text.trim().is_empty()) else {
+            return;
+        };
+        let is_taken =
+            !super::is_in(event, "input, textarea") || super::is_in(event, ".program-field") && no_program(&text);
+        if is_taken {
+            event.prevent_default();
             pasted.emit(text);
         }
     })
@@ -58,11 +61,14 @@ pub fn on_pasted_text(pasted: Callback<String>) -> EventListener {
 fn read(files: Option<FileList>, done: Callback<ReadFiles>) {
     let Some(files) = files else { return };
     let files = (0..files.length()).filter_map(|index| files.get(index));
-    let files = Vec::from_iter(files.filter(|file| file.size() <= SIZE_MAX));
+    let files = Vec::from_iter(files);
     wasm_bindgen_futures::spawn_local(async move {
         let mut texts = Vec::new();
         for file in &files {
-            if let Some(text) = text_of(file).await {
+            // An empty text gets the notice that names the largest size.
+            if file.size() > SIZE_MAX {
+                texts.push(Ok(String::new()));
+            } else if let Some(text) = text_of(file).await {
                 // The browser does not say whether it has replaced bytes. If it has not, only a byte-order mark can be missing.
                 let is_unchanged = [0, '\u{feff}'.len_utf8()]
                     .iter()

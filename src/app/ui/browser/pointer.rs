@@ -99,6 +99,12 @@ pub fn closest_number(event: &Event, name: &str) -> Option<usize> {
     closest_attribute(event, name)?.parse().ok()
 }
 
+pub fn is_pointed_at(element: &NodeRef) -> bool {
+    element
+        .cast::<Element>()
+        .is_some_and(|element| element.matches(":hover").unwrap_or(false))
+}
+
 /// Shows what a pointer carries at a place of the window; `None` hides it.
 pub fn carry(carried: &NodeRef, place: Option<(f64, f64)>) {
     let Some(carried) = carried.cast::<HtmlElement>() else {

@@ -1,16 +1,18 @@
 //! Slim lanes: all steps begin as small bars, and the passes that matter get their words back as far as there is room.
 
 use super::{Fitter, Plan, UNEVEN};
-use crate::app::timeline::layout::slots::{Flow, Spacing, THIN, Wording};
+use crate::app::timeline::layout::slots::{BAR_MAX, Flow, Spacing, THIN, Wording};
 use crate::app::timeline::view::{BlockForm, LanePass, PassRole};
 use crate::base::sorting::SharedSort;
 
-/// Widths of a slim step, the best first.
-const BARS: [i32; 5] = [26, 20, 14, 9, THIN];
+/// Widths of a slim step, the best first. The first ones have room for tiny words.
+const BARS: [i32; 8] = [130, 90, 62, BAR_MAX, 20, 14, 9, THIN];
 /// Passes that are tried at most. No window has room for the words of more.
 const PASSES_MAX: usize = 24;
 /// Width that wider bars leave free for the steps that a drag adds.
 const DRAG_RESERVE: i32 = 60;
+/// The same for steps with words, which a drag cannot make narrower. Without a marker there is no drag.
+const WORDS_RESERVE: i32 = 240;
 
 /// Hands out the room, one request after the other.
 struct Allotment<'a> {
@@ -55,7 +57,7 @@ impl<'a> Allotment<'a> {
             cell.wording = Wording::Slim;
         }
         // A finger needs the widest bars, and lines have the room for them.
-        let bar = if fitter.flow == Flow::OneLine { THIN } else { BARS[0] };
+        let bar = if fitter.flow == Flow::OneLine { THIN } else { BAR_MAX };
         Allotment {
             spacing: Spacing {
                 bar: Some(bar),
@@ -169,8 +171,12 @@ impl<'a> Allotment<'a> {
         }
 
         let kept = self.fitter.resting.and_then(|spacing| spacing.bar);
-        let reserve = if kept.is_some() { 0 } else { DRAG_RESERVE };
         for bar in BARS.into_iter().filter(|bar| kept.is_none_or(|kept| *bar <= kept)) {
+            let reserve = match kept {
+                Some(_) => 0,
+                None if bar > BAR_MAX && !self.fitter.timeline.markers.is_empty() => WORDS_RESERVE,
+                None => DRAG_RESERVE,
+            };
             self.spacing.bar = Some(bar);
             let plan = self.plan();
             if plan.width() + reserve <= self.fitter.room.width {

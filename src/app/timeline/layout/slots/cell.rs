@@ -6,6 +6,9 @@ use crate::export::text_width;
 
 /// Width of a block that has shrunk to a line.
 pub const THIN: i32 = 4;
+/// Greatest width of a slim step without words, and the room beside the words of another.
+pub const BAR_MAX: i32 = 26;
+const TINY_PADDING: i32 = 8;
 const BLOCK_MIN: i32 = 30;
 /// Least distance between two dots.
 pub const DOTS_APART: i32 = 11;
@@ -24,14 +27,14 @@ pub struct Spacing {
     pub is_low: bool,
     /// Added to the width of each step.
     pub growth: i32,
-    /// Width of a slim step; none if all steps have room for words.
+    /// Width of a slim step or, above [`BAR_MAX`], the greatest width for its words; none if all steps have room for words.
     pub bar: Option<i32>,
 }
 
 /// The words that a step has room for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Wording {
-    /// None: it is a small bar.
+    /// It is a small bar, with tiny words at most.
     Slim,
     /// Its first line.
     Brief,
@@ -91,6 +94,17 @@ impl Spacing {
         }
     }
 
+    /// The longest words that a slim step has the width for. A step that did not happen has none.
+    pub fn tiny_words(self, block: &StepBlock) -> Option<String> {
+        let width = self
+            .bar
+            .filter(|bar| *bar > BAR_MAX && block.class != BlockClass::Prevented)?;
+        let whole = format!("{} {}", block.label, block.detail).trim_end().to_owned();
+        let verb = block.label.split(' ').next().unwrap_or_default().to_owned();
+        let mut choices = [whole, block.label.clone(), verb].into_iter();
+        choices.find(|words| text_width::tiny(words) + TINY_PADDING <= width)
+    }
+
     pub(super) fn width(self, cell: Cell<'_>) -> i32 {
         let Some((_, block)) = cell.block else { return 0 };
         if cell.wording == Wording::Slim {
@@ -98,8 +112,9 @@ impl Spacing {
             return match block.form {
                 BlockForm::Minor => THIN,
                 _ if cell.is_note => THIN,
-                _ if cell.has_dot => bar.max(DOTS_APART - self.gap),
-                _ => bar,
+                _ if let Some(words) = self.tiny_words(block) => text_width::tiny(&words) + TINY_PADDING,
+                _ if cell.has_dot => bar.clamp(DOTS_APART - self.gap, BAR_MAX),
+                _ => bar.min(BAR_MAX),
             };
         }
 

@@ -4,12 +4,34 @@ use crate::base::texts::Language;
 
 /// The text with this title in place of its own titles.
 pub fn with_title(text: &str, title: &str, language: Language) -> String {
-    rewrite(text, |line| !is_a(line, "title"), None, title, language)
+    rewrite(text, |line| !is_a(line, "title"), None, &[&title_line(title, language)])
+}
+
+/// The text without the titles of its scenario.
+pub fn without_titles(text: &str) -> String {
+    rewrite(text, |line| !is_a(line, "title"), None, &[])
+}
+
+/// The text with the titles of another text in place of its own.
+pub fn with_titles_of(named: &str, text: &str) -> String {
+    rewrite(text, |line| !is_a(line, "title"), None, &titles(named))
+}
+
+/// The title lines of the scenario, without their indentation.
+pub fn titles(text: &str) -> Vec<&str> {
+    let below = text.lines().skip_while(|line| !begins_scenario(line)).skip(1);
+    let header = below.take_while(|line| line.starts_with([' ', '\t']) || !is_code(line));
+    header.filter(|line| is_a(line, "title")).map(str::trim).collect()
 }
 
 /// The text as the beginning of something else: with another id and title, without description, source and expected verdict.
 pub fn as_new(text: &str, id: &str, title: &str, language: Language) -> String {
-    let text = rewrite(text, |line| is_a(line, "until"), Some(id), title, language);
+    let text = rewrite(
+        text,
+        |line| is_a(line, "until"),
+        Some(id),
+        &[&title_line(title, language)],
+    );
     let lines = text.split_inclusive('\n').filter(|line| !line.starts_with("expect "));
     lines.collect()
 }
@@ -39,8 +61,12 @@ fn header_indentation(text: &str) -> &str {
     }
 }
 
-/// Keeps some of the indented lines below `scenario`, and adds a title.
-fn rewrite(text: &str, keeps: impl Fn(&str) -> bool, id: Option<&str>, title: &str, language: Language) -> String {
+fn title_line(title: &str, language: Language) -> String {
+    format!("title {} \"{}\"", language.code(), title.trim().replace('"', "\"\""))
+}
+
+/// Keeps some of the indented lines below `scenario`, and adds title lines.
+fn rewrite(text: &str, keeps: impl Fn(&str) -> bool, id: Option<&str>, titles: &[&str]) -> String {
     let mut written = String::with_capacity(text.len());
     let mut is_in_header = false;
     let indentation = header_indentation(text);
@@ -49,11 +75,8 @@ fn rewrite(text: &str, keeps: impl Fn(&str) -> bool, id: Option<&str>, title: &s
             is_in_header = true;
             let own = line.trim_end();
             let first = id.map_or_else(|| own.to_owned(), |id| format!("scenario {id}"));
-            let title = title.trim().replace('"', "\"\"");
-            written.push_str(&format!(
-                "{first}\n{indentation}title {} \"{title}\"\n",
-                language.code()
-            ));
+            written.extend([&first, "\n"]);
+            written.extend(titles.iter().flat_map(|title| [indentation, title, "\n"]));
             continue;
         }
         let is_indented = line.starts_with([' ', '\t']);
