@@ -73,6 +73,7 @@ pub use table::{LineReading, Row, RowId, RowState, Table};
 pub use tables::tables;
 pub(crate) use tables::translated_tables;
 
+use crate::language::without_passwords;
 use outcome::judged;
 
 /// A scenario from a diagram.
@@ -186,7 +187,7 @@ impl ImportSource<'_> {
 /// replaced by harmless ones otherwise.
 pub fn import_text(text: &str, diagram: usize, answers: &ImportAnswers, keeps_values: bool) -> Option<Import> {
     match ImportSource::of(text)? {
-        ImportSource::PostgresLog => Some(log(text, answers, keeps_values)),
+        ImportSource::PostgresLog => Some(log(&without_passwords(text), answers, keeps_values)),
         ImportSource::Diagrams(found) => Some(import(&found.get(diagram)?.read(), answers)),
         ImportSource::Tables => Some(tables(text, keeps_values)),
     }

@@ -19,6 +19,7 @@ use super::Import;
 use super::script::{SqlWordKind, SqlWords, Statements, is_routine};
 use super::sql_notes::SqlNote;
 use crate::language;
+use crate::language::without_passwords;
 use crate::model::program::settings::SkippedDownPart;
 use schema::Schema;
 
@@ -40,7 +41,7 @@ pub(crate) fn translated_tables(lines: &str) -> String {
 
 /// Texts and numbers in rows are replaced by harmless ones unless `keeps_values`.
 pub fn tables(script: &str, keeps_values: bool) -> Import {
-    let (script, down_parts) = without_down_parts(script);
+    let (script, down_parts) = without_down_parts(&without_passwords(script));
     let (text, schema) = written(&script, &down_parts, keeps_values);
     Import {
         guesses: schema.notes.guesses(),

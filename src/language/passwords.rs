@@ -2,11 +2,13 @@
 //!
 //! The text is searched, not parsed: it may have errors, and a role is often made within a `do` block or kept as a comment.
 
+use crate::base::sorting::SharedSort;
 use std::borrow::Cow;
 use std::ops::Range;
 
-/// `create` or `alter` begins a statement with a password if one of these follows.
-const OWNERS: [&str; 5] = ["role", "user", "group", "subscription", "server"];
+/// The first words of a statement that can have a password.
+const VERBS: [&str; 2] = ["create", "alter"];
+const OWNERS: [&str; 6] = ["role", "user", "group", "login", "subscription", "server"];
 /// In such a statement a secret follows these words: `password '…'`, MySQL's `identified by '…'`, `connection 'host=… password=…'`.
 const BEFORE_SECRET: [&str; 3] = ["password", "by", "connection"];
 const HIDDEN: &str = "hidden";
@@ -21,27 +23,81 @@ pub fn without_passwords(text: &str) -> Cow<'_, str> {
     shared
 }
 
+/// Returns the places of the secrets, in their order.
 fn secrets(text: &str) -> Vec<Range<usize>> {
     let mut secrets = Vec::new();
-    let (mut at, mut word_before, mut is_in_statement) = (0, "", false);
+    let (mut at, mut word_before) = (0, "");
+    // The end of the first line of the open statement.
+    let mut statement: Option<usize> = None;
     while let Some(distance) = text[at..].find(|sign| is_in_word(sign) || sign == ';') {
         let rest = &text[at + distance..];
-        let length = rest.find(|sign| !is_in_word(sign)).unwrap_or(rest.len());
-        let word = &rest[..length.max(1)];
+        let word = &rest[..word_length(rest).max(1)];
         at += distance + word.len();
 
-        is_in_statement &= word != ";";
-        is_in_statement |= is_among(word_before, &["create", "alter"]) && is_among(word, &OWNERS);
+        let sets_password =
+            is_among(word_before, &["set"]) && is_among(word, &["password"]) && is_for_user(&text[at..]);
+        if word == ";" {
+            statement = None;
+        } else if sets_password || is_among(word_before, &VERBS) && is_among(word, &OWNERS) {
+            statement = Some(line_end(text, at));
+        }
+        let may_be_loose = is_among(word, &["password"]) || is_among(word_before, &["identified"]);
         word_before = word;
-        if is_in_statement
-            && is_among(word, &BEFORE_SECRET)
-            && let Some(secret) = quoted_after(text, at)
+        let Some(first_line_end) = statement.filter(|_| is_among(word, &BEFORE_SECRET)) else {
+            continue;
+        };
+
+        // Without its semicolon a statement seems to go on, and the columns of a later table must stay.
+        let loose = || loosely_after(text, at..first_line_end).filter(|_| may_be_loose);
+        if let Some(secret) = quoted_after(text, at)
+            .or_else(|| value_of_variable(text, at))
+            .or_else(loose)
         {
-            at = secret.end;
+            at = at.max(secret.end);
             secrets.push(secret);
         }
     }
+    secrets.sort_shared_by_key(|secret| secret.start);
+    secrets.dedup_by(|later, earlier| later.start <= earlier.end);
     secrets
+}
+
+/// True for the rest of MySQL's `set password for …`.
+fn is_for_user(rest: &str) -> bool {
+    rest.split_whitespace()
+        .next()
+        .is_some_and(|word| is_among(word, &["for"]))
+}
+
+/// Finds the secret of `password = '…'`, `password for … = '…'`, `password %L', '…'` and `identified by word` within a line.
+fn loosely_after(text: &str, line: Range<usize>) -> Option<Range<usize>> {
+    let rest = text.get(line.clone())?.trim_start();
+    let start = line.end - rest.len();
+    if rest.starts_with('=') || is_for_user(rest) {
+        return quoted_after(text, start + rest.find('=')? + 1);
+    }
+    if rest.starts_with('%') {
+        let last_argument = rest.rfind(", '").or_else(|| rest.rfind(",'"))?;
+        return quoted_after(text, start + last_argument + 1);
+    }
+    let word = rest.split([' ', '\t', ';']).next()?;
+    (word.starts_with(is_in_word) && !is_among(word, &["null", "expire"])).then_some(start..start + word.len())
+}
+
+/// For psql's `password :'name'`, returns the place of the value in `\set name value`.
+fn value_of_variable(text: &str, at: usize) -> Option<Range<usize>> {
+    let name = text[at..].trim_start().strip_prefix(':')?.trim_start_matches('\'');
+    let setting = format!("\\set {} ", &name[..word_length(name)]);
+    let start = text.find(&setting)? + setting.len();
+    quoted_after(text, start).or_else(|| Some(start..line_end(text, start)))
+}
+
+fn line_end(text: &str, at: usize) -> usize {
+    text[at..].find('\n').map_or(text.len(), |distance| at + distance)
+}
+
+fn word_length(text: &str) -> usize {
+    text.find(|sign| !is_in_word(sign)).unwrap_or(text.len())
 }
 
 fn is_in_word(sign: char) -> bool {
@@ -56,11 +112,16 @@ fn is_among(word: &str, words: &[&str]) -> bool {
 fn quoted_after(text: &str, at: usize) -> Option<Range<usize>> {
     let prefixed = text[at..].trim_start();
     let has_escapes = prefixed.starts_with(['e', 'E']);
-    let literal = &prefixed[usize::from(has_escapes)..];
+    let literal = prefixed.strip_prefix(['e', 'E', 'n', 'N']).unwrap_or(prefixed);
     let quote = opening_quote(literal)?;
+    let closing = match quote {
+        "‘" => "’",
+        "“" => "”",
+        same => same,
+    };
 
     let content = &literal[quote.len()..];
-    let length = length_before(quote, content, has_escapes).or_else(|| content.find('\n'));
+    let length = length_before(closing, content, has_escapes).or_else(|| content.find('\n'));
     let start = text.len() - content.len();
     Some(start..start + length.unwrap_or(content.len()))
 }
@@ -70,8 +131,13 @@ fn opening_quote(literal: &str) -> Option<&str> {
     let is_nested = |rest: &str| rest.starts_with(|sign: char| !sign.is_whitespace() && !"';),".contains(sign));
     let length = match literal.chars().next()? {
         '\'' if literal.strip_prefix("''").is_some_and(is_nested) => 2,
-        '\'' | '"' => 1,
-        '$' => literal[1..].find('$')? + 2,
+        quote @ ('\'' | '"' | '‘' | '“') => quote.len_utf8(),
+        '$' => {
+            literal[1..]
+                .find('$')
+                .filter(|end| word_length(&literal[1..]) == *end)?
+                + 2
+        }
         _ => return None,
     };
     Some(&literal[..length])
@@ -127,6 +193,16 @@ mod tests {
                 "' publication p;",
             ),
             ("CREATE USER 'app'@'%' IDENTIFIED BY '", "s3cret", "';"),
+            ("create user app identified by ", "s3cret", ";"),
+            ("create role app password ‘", "s3cret", "’;"),
+            ("CREATE LOGIN app WITH PASSWORD = N'", "s3cret", "';"),
+            ("SET PASSWORD FOR 'app'@'%' = '", "s3cret", "';"),
+            ("execute format('create role %I password %L', 'app', '", "s3cret", "');"),
+            (
+                "\\set pw '",
+                "s3cret",
+                "'\ncreate role a password :'pw';\ncreate role b password :'pw';",
+            ),
             ("create role app password '", "never closed", "\nservice S"),
         ] {
             let text = format!("{before}{secret}{after}");
@@ -137,7 +213,8 @@ mod tests {
     #[test]
     fn the_values_of_a_scenario_stay() {
         let text = "create role app password null;\n  title en \"The password 'x' is reset\"\n\
-                    update users set password = 'x' where id = 1\nselect 1 order by 'a'";
+                    update users set password = 'x' where id = 1\nselect 1 order by 'a'\n\
+                    create role other\ncreate table users (password text)\nselect 1 from users where password = 'x' order by id";
         assert_eq!(without_passwords(text), text);
     }
 }

@@ -37,6 +37,15 @@ fn no_shared_form_has_the_password_of_a_pasted_role() {
     assert_eq!(forms.iter().find(|form| form.contains(PASSWORD)), None);
 }
 
+#[test]
+fn the_import_names_a_role_that_it_leaves_out_without_its_password() {
+    let script = "create table t (id int primary key);\ncreate role app password \"Zq9sec\";\n";
+    let text = import_text(script, 0, &ImportAnswers::new(), true)
+        .expect("a script")
+        .text;
+    assert!(text.contains("create role app") && !text.contains("Zq9sec"), "{text}");
+}
+
 fn imported_rows(script: &str, keeps_values: bool) -> Vec<String> {
     let text = import_text(script, 0, &ImportAnswers::new(), keeps_values)
         .expect("a script")

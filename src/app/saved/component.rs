@@ -70,12 +70,19 @@ fn deleted_scenario(
     }: &SavedProps,
     index: usize,
 ) -> Html {
-    let (sentence, is_last) = (&saved.deleted[index].sentence, index + 1 == saved.deleted.len());
+    let (title, is_last) = (&saved.deleted[index].title, index + 1 == saved.deleted.len());
+    let label = format!(
+        "{} {}",
+        texts::scenario_deleted(*language, title),
+        texts::undo(*language)
+    );
     html! {
-        <li key={format!("deleted-{index}")} class="own-deleted" data-is-last={is_last.then_some("")}>
-            <span>{ sentence }</span>
-            <button type="button" class="link" aria-label={format!("{sentence} {}", texts::undo(*language))}
-                onclick={sends(send, SavedMessage::Restore(index))}>{ texts::undo(*language) }</button>
+        <li key={format!("deleted-{index}")} class="own-entry own-deleted" data-is-last={is_last.then_some("")}>
+            <span class="preset"><span class="preset-title">{ title }</span></span>
+            { for [RENAME, DUPLICATE, DELETE].map(|_| html! { <span class="tool" /> }) }
+            <button type="button" class="link own-undo" aria-label={label} onclick={sends(send, SavedMessage::Restore(index))}>
+                { texts::undo(*language) }
+            </button>
         </li>
     }
 }

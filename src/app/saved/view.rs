@@ -35,8 +35,7 @@ pub struct SavedEntry {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeletedEntry {
     pub key: KeptKey,
-    /// "“My flow” was deleted."
-    pub sentence: String,
+    pub title: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,7 +67,7 @@ fn lists(state: &SavedState, session: &Session) -> SavedView {
             deleted: (state.deleted.iter())
                 .map(|saved| DeletedEntry {
                     key: saved.kept.key,
-                    sentence: texts::scenario_deleted(language, &title(saved, language)),
+                    title: title(saved, language),
                 })
                 .collect(),
             ..SavedView::default()

@@ -334,7 +334,7 @@ fn scenarios_are_renamed_duplicated_deleted_and_restored() {
     assert_eq!(tab.titles(), ["Other", "Mine"]);
     tab.send(SavedMessage::Delete(key));
     assert_eq!(tab.titles(), ["Other"]);
-    assert!(view(&tab.model).saved.deleted[0].sentence.contains("Mine"));
+    assert!(view(&tab.model).saved.deleted[0].title == "Mine");
     tab.send(SavedMessage::Restore(0));
     assert_eq!(tab.titles(), ["Other", "Mine"]);
     assert_eq!(view(&tab.model).saved.deleted, []);

@@ -28,11 +28,11 @@ fn a_double_click_deletes_one_scenario_and_moves_no_other() {
     with_page(async |page| {
         list_three_scenarios(page).await;
         let last = page.value(&place("[data-own='1']")).await;
-        page.double_click(".own-entry .tool:last-child").await;
+        page.double_click(".own-entry button.tool:last-child").await;
         page.becomes(TITLES, json!(["b", "a"])).await;
         assert_eq!(page.value(&place("[data-own='1']")).await, last);
 
-        page.click(".own-entry .tool:last-child").await;
+        page.click(".own-entry button.tool:last-child").await;
         page.click(".own-deleted button").await;
         page.becomes(TITLES, json!(["c", "a"])).await;
         page.click(".own-deleted button").await;

@@ -157,12 +157,14 @@ impl Session {
 
         // The log, an explanation and a link can put the play head on any event.
         let has_moved = self.followed.head.replace(self.head) != Some(self.head);
-        if has_moved
-            && !self.follows_story
-            && let Some(item) = self.hidden_item_at_head()
-        {
-            self.followed.choice = ItemChoice::Item(item);
-            self.show_chosen_excerpt();
+        match self.hidden_item_at_head().filter(|_| !self.follows_story) {
+            Some(item) if has_moved => {
+                self.followed.choice = ItemChoice::Item(item);
+                self.show_chosen_excerpt();
+            }
+            // The place of the play head was chosen in another run.
+            Some(_) => self.put_head(None),
+            None => {}
         }
     }
 

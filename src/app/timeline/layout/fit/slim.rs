@@ -6,7 +6,9 @@ use crate::app::timeline::view::{BlockForm, LanePass, PassRole};
 use crate::base::sorting::SharedSort;
 
 /// Widths of a slim step, the best first. The first ones have room for tiny words.
-const BARS: [i32; 8] = [130, 90, 62, BAR_MAX, 20, 14, 9, THIN];
+const BARS: [i32; 9] = [130, 90, 62, VERB, BAR_MAX, 20, 14, 9, THIN];
+/// Width of a slim step that has room for its first word.
+const VERB: i32 = 54;
 /// Passes that are tried at most. No window has room for the words of more.
 const PASSES_MAX: usize = 24;
 /// Width that wider bars leave free for the steps that a drag adds.
@@ -178,11 +180,28 @@ impl<'a> Allotment<'a> {
                 None => DRAG_RESERVE,
             };
             self.spacing.bar = Some(bar);
-            let plan = self.plan();
-            if plan.width() + reserve <= self.fitter.room.width {
+            let width = self.fitter.room.width - reserve;
+            let plan = match self.plan() {
+                plan if plan.width() <= width => Some(plan),
+                _ if bar == VERB && kept.is_none() => self.with_first_verbs(width),
+                _ => None,
+            };
+            if let Some(plan) = plan {
                 return plan;
             }
         }
         narrowest
+    }
+
+    /// Gives tiny words to as many of the first steps as fit the width. `None` if none does.
+    fn with_first_verbs(&mut self, width: i32) -> Option<Plan> {
+        let counts = Vec::from_iter(1..self.fitter.cells.len());
+        let mut plan_with = |count: usize| {
+            let cells = self.fitter.cells.iter_mut().enumerate();
+            cells.for_each(|(column, cell)| cell.stays_bare = column >= count);
+            self.plan()
+        };
+        let count = counts.partition_point(|count| plan_with(*count).width() <= width);
+        (count > 0).then(|| plan_with(count))
     }
 }

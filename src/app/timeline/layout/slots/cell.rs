@@ -55,6 +55,8 @@ pub struct Cell<'a> {
     /// The run on show does not get to it.
     pub is_skipped: bool,
     pub has_dot: bool,
+    /// The width has run out before this slim step got its tiny words.
+    pub stays_bare: bool,
     pub begins_pass: bool,
 }
 
@@ -112,7 +114,9 @@ impl Spacing {
             return match block.form {
                 BlockForm::Minor => THIN,
                 _ if cell.is_note => THIN,
-                _ if let Some(words) = self.tiny_words(block) => text_width::tiny(&words) + TINY_PADDING,
+                _ if let Some(words) = self.tiny_words(block).filter(|_| !cell.stays_bare) => {
+                    text_width::tiny(&words) + TINY_PADDING
+                }
                 _ if cell.has_dot => bar.clamp(DOTS_APART - self.gap, BAR_MAX),
                 _ => bar.min(BAR_MAX),
             };
