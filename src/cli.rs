@@ -45,7 +45,6 @@ mod workers;
 pub mod site;
 
 use crate::judge::verdict::Verdict;
-use crate::model::program::{Fault, Scenario};
 use arguments::CliCommand;
 use std::ffi::OsString;
 use std::io::{self, Write};
@@ -155,8 +154,4 @@ fn execute(command: &CliCommand, out: &mut impl Write) -> Result<u8, CliError> {
         CliCommand::Pages(pages) => pages.execute(out),
         CliCommand::Completions(completions) => completions.execute(arguments::definition(), out),
     }
-}
-
-fn faults(scenario: &Scenario) -> Vec<Fault> {
-    scenario.faults.iter().map(|line| line.fault.clone()).collect()
 }

@@ -154,7 +154,7 @@ pub fn preset_traces() -> impl Iterator<Item = (&'static str, String, String)> {
     use engine::simulation::{EVENTS_MAX, run};
     catalog::scenarios::all().iter().map(|preset| {
         let scenario = language::parse(preset.text).expect(preset.id);
-        let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+        let faults = scenario.bare_faults();
         let trace = run(&scenario.program, &faults, EVENTS_MAX);
         (preset.id, trace.canonical(), trace.hash())
     })

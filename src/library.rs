@@ -111,7 +111,7 @@ impl Simulation {
     }
 
     fn own_faults(&self) -> Vec<Fault> {
-        self.scenario.faults.iter().map(|line| line.fault.clone()).collect()
+        self.scenario.bare_faults()
     }
 
     /// Returns the verdict that users get for the one that was computed.

@@ -34,13 +34,9 @@ pub use search::OfferSearch;
 pub use table::{EDITS, Edit};
 
 use crate::judge::load;
-use crate::model::program::{Fault, Scenario};
+use crate::model::program::Scenario;
 use std::rc::Rc;
 
 fn read(text: &str) -> Option<Rc<Scenario>> {
     load::read(text).ok().map(Rc::new)
-}
-
-fn faults(scenario: &Scenario) -> Vec<Fault> {
-    scenario.faults.iter().map(|line| line.fault.clone()).collect()
 }

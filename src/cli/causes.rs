@@ -113,7 +113,7 @@ pub(super) fn events(
     shown: impl IntoIterator<Item = EventId>,
     mark: &str,
 ) -> io::Result<()> {
-    let faults = super::faults(scenario);
+    let faults = scenario.bare_faults();
     for id in shown {
         let Some(event) = trace.events.get(id as usize) else {
             continue;

@@ -1,6 +1,5 @@
 //! Tries the crash points of a design on all threads.
 
-use super::faults;
 use super::workers::{Part, SLICE, Workers, spans, spans_of_sweep};
 use crate::base::limits::QUICK_CHECK_EVENTS;
 use crate::base::texts::Language;
@@ -41,7 +40,7 @@ impl SharedSweep<'_> {
     pub fn tried(&self, workers: &Workers) -> Vec<TriedPoint> {
         let events_max = self.events_max;
         let job = |scenario: &Rc<Scenario>, part: &Part<'_>| {
-            let options = CheckOptions::limited(&faults(scenario), events_max);
+            let options = CheckOptions::limited(&scenario.bare_faults(), events_max);
             let mut check = DesignCheck::part(scenario, options, CheckLimits::events(events_max), part.events.clone());
             while !check.advance(SLICE) && part.spend(SLICE) {}
             let known = |(index, swept): (usize, &SweptPoint)| {
@@ -92,14 +91,14 @@ pub(super) fn crash_at(point: &Point) -> Fault {
 
 /// Returns the faults of the run for a crash point.
 pub(super) fn with_crash(scenario: &Scenario, point: &Point) -> Vec<Fault> {
-    let mut faults = kept_in_sweeps(&faults(scenario));
+    let mut faults = kept_in_sweeps(&scenario.bare_faults());
     faults.push(crash_at(point));
     faults
 }
 
 /// Returns the work that a design repeats for ever without a crash, as a sentence.
 pub(super) fn endless(scenario: &Scenario) -> Option<String> {
-    let obstacle = events_in_sweep(scenario, &faults(scenario), QUICK_CHECK_EVENTS).err();
+    let obstacle = events_in_sweep(scenario, &scenario.bare_faults(), QUICK_CHECK_EVENTS).err();
     let repeats = obstacle.filter(SweepObstacle::repeats);
     repeats.map(|obstacle| obstacle.sentence(scenario, |_| String::new()))
 }

@@ -1,7 +1,6 @@
 //! The doubts of a design, as the commands print them.
 
 use super::address::{PageAddress, fragment};
-use super::faults;
 use super::terminal::{ERROR, WARNING, painted};
 use crate::base::texts::Language;
 use crate::change::suggest::DoubtAnswers;
@@ -40,7 +39,7 @@ pub(super) fn quick_check(text: &str, scenario: &Rc<Scenario>) -> DesignCheck {
     DesignCheck::of(
         text,
         scenario,
-        CheckOptions::crashes(&faults(scenario)),
+        CheckOptions::crashes(&scenario.bare_faults()),
         CheckLimits::QUICK,
     )
 }

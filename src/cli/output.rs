@@ -101,7 +101,7 @@ pub(super) fn run(
     (known_harm, failed_trial): (Option<&CrashHarm>, Option<&Doubt>),
 ) -> io::Result<()> {
     let language = Language::En;
-    let faults = super::faults(scenario);
+    let faults = scenario.bare_faults();
     let promises = Some(assessment.promise_lines(scenario, language)).filter(|lines| lines.len() > 1);
     let headline = match promises {
         Some(_) => format!(

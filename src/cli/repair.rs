@@ -4,7 +4,7 @@ use super::crash_points::endless;
 use super::doubts::{self, DoubtReport};
 use super::source::ScenarioArgument;
 use super::terminal::{ADDED, REMOVED, STRONG, painted, print_note};
-use super::{CliError, faults, output, progress, status};
+use super::{CliError, output, progress, status};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::texts::Language;
 use crate::change::edits::{DiffLine, LineChange, Offer, OfferSearch};
@@ -50,7 +50,7 @@ impl RepairCommand {
         let (text, scenario) = self.scenario.load()?;
         let scenario = Rc::new(scenario);
         let (check, search) = progress::during("Searching for repairs", |_| {
-            let options = CheckOptions::with_own_run(&faults(&scenario));
+            let options = CheckOptions::with_own_run(&scenario.bare_faults());
             let check = DesignCheck::of(&text, &scenario, options, CheckLimits::QUICK).finish();
             let mut search = match has_doubt_with_run(&check) && !lacks_promise(&scenario) {
                 true => OfferSearch::for_doubts(&text, &scenario, &KeptChecks::new(CheckLimits::QUICK)),
@@ -111,7 +111,7 @@ fn lacks_promise(scenario: &Scenario) -> bool {
 
 /// The verdict with the fault lines of the text.
 fn written_verdict(scenario: &Scenario) -> Verdict {
-    let faults = faults(scenario);
+    let faults = scenario.bare_faults();
     let (end, ended) = end_of(&scenario.program, &faults, REPAIR_EVENTS);
     assess(scenario, &faults, &end, ended).verdict
 }

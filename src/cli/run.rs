@@ -7,7 +7,7 @@ use super::output::WithAssumptions;
 use super::repair::print_summary;
 use super::source::ScenarioArgument;
 use super::terminal::set_doubt;
-use super::{CliError, faults, output, progress, status};
+use super::{CliError, output, progress, status};
 use crate::base::limits::RUN_REPAIR_WORK;
 use crate::base::meter::WorkMeter;
 use crate::base::texts::Language;
@@ -56,7 +56,7 @@ impl RunCommand {
 
     /// Returns the exit status.
     fn report(&self, text: &str, scenario: &Rc<Scenario>, out: &mut impl Write) -> io::Result<u8> {
-        let faults = faults(scenario);
+        let faults = scenario.bare_faults();
         let events_max = progress::during("Running", |_| self.limit.of_run(text, scenario, &faults));
         if let Some(note) = progress::during("Running", |_| long_run_note(scenario, &faults, events_max)) {
             // A closed standard error must not cost the result.

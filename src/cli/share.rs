@@ -66,7 +66,7 @@ fn theme_named(name: String) -> Theme {
 
 /// Puts the changes of a preset and the flag of a draft into the title, for the places that show nothing else of the text.
 fn flagged(mut scenario: Scenario, text: &str, language: Language) -> Scenario {
-    let faults: Vec<_> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+    let faults = scenario.bare_faults();
     let title = flagged_title(
         &Title::of(text, &scenario, &faults, language).line(language),
         text,
@@ -163,7 +163,7 @@ impl ShareCommand {
     }
 
     fn events_max(&self, text: &str, scenario: &Scenario) -> u32 {
-        self.limit.of_run(text, scenario, &super::faults(scenario))
+        self.limit.of_run(text, scenario, &scenario.bare_faults())
     }
 
     /// The answer with its assumptions, another design that holds, and the best offer.

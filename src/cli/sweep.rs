@@ -13,7 +13,7 @@ use super::output::{WithAssumptions, WithVerdict};
 use super::source::ScenarioArgument;
 use super::terminal::{painted, set_doubt, style_of};
 use super::workers::{Threads, Workers};
-use super::{CliError, faults, output, status};
+use super::{CliError, output, status};
 use crate::base::limits::CHECK_EVENTS;
 use crate::base::texts::Language;
 use crate::base::translated::capitalised;
@@ -100,12 +100,14 @@ impl SweepCommand {
         out: &mut impl Write,
     ) -> Result<Verdict, CliError> {
         let text = &*part.text;
-        let limit = self.limit.of_run(text, scenario, &kept_in_sweeps(&faults(scenario)));
-        let events_max = match events_in_sweep(scenario, &faults(scenario), limit) {
+        let limit = self
+            .limit
+            .of_run(text, scenario, &kept_in_sweeps(&scenario.bare_faults()));
+        let events_max = match events_in_sweep(scenario, &scenario.bare_faults(), limit) {
             Ok(events_max) => self.limit.events.unwrap_or(events_max),
             Err(obstacle) => return self.report_obstacle(part, scenario, &obstacle, limit, out),
         };
-        let without = run(&scenario.program, &kept_in_sweeps(&faults(scenario)), events_max);
+        let without = run(&scenario.program, &kept_in_sweeps(&scenario.bare_faults()), events_max);
         let points = &without.crash_points;
         let search = SharedSearch {
             text,
@@ -200,7 +202,7 @@ impl SweepCommand {
         )?;
         output::notes(out, &spelling_notes(&scenario.program, verdict, Language::En))?;
         let events_max = limit.min(CHECK_EVENTS);
-        let without = run(&scenario.program, &kept_in_sweeps(&faults(scenario)), events_max);
+        let without = run(&scenario.program, &kept_in_sweeps(&scenario.bare_faults()), events_max);
         print_swept(
             out,
             (self.scenario.source.to_string(), part),

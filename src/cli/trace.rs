@@ -2,7 +2,7 @@
 
 use super::options::EventsOption;
 use super::source::ScenarioArgument;
-use super::{CliError, faults, output, progress};
+use super::{CliError, output, progress};
 use crate::engine::simulation::run;
 use clap::Args;
 use std::io::Write;
@@ -24,8 +24,10 @@ impl TraceCommand {
     pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
         let (text, scenario) = self.scenario.load()?;
         output::draft(out, &text)?;
-        let events_max = self.limit.of_run(&text, &scenario, &faults(&scenario));
-        let trace = progress::during("Running", |_| run(&scenario.program, &faults(&scenario), events_max));
+        let events_max = self.limit.of_run(&text, &scenario, &scenario.bare_faults());
+        let trace = progress::during("Running", |_| {
+            run(&scenario.program, &scenario.bare_faults(), events_max)
+        });
         output::trace(out, &scenario, &trace)?;
         Ok(0)
     }

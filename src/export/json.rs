@@ -11,7 +11,7 @@ use crate::base::texts::Language;
 use crate::engine::simulation::Trace;
 use crate::judge::verdict::{self, Assessment, Finding, Verdict};
 use crate::judge::why::{Explainer, Explanation};
-use crate::model::program::{Fault, Scenario};
+use crate::model::program::Scenario;
 use crate::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};
 use serde::Serialize;
 pub use settings::AssumedSettingReport;
@@ -129,7 +129,7 @@ impl RunReport {
     /// `language` is that of messages and signatures.
     pub fn new(scenario: &Scenario, trace: &Trace, assessment: &Assessment, language: Language) -> RunReport {
         let not_reached = trace.not_reached().filter_map(|index| scenario.faults.get(index));
-        let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+        let faults = scenario.bare_faults();
         let explainer = Explainer::new(scenario, trace);
         RunReport {
             scenario: scenario.id.to_string(),

@@ -109,7 +109,7 @@ impl Loaded {
     }
 
     pub fn faults(&self) -> Vec<Fault> {
-        self.scenario.faults.iter().map(|line| line.fault.clone()).collect()
+        self.scenario.bare_faults()
     }
 
     /// Returns its crashes, and its other faults.

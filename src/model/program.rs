@@ -72,6 +72,13 @@ pub struct Scenario {
     pub notes: Vec<Note>,
 }
 
+impl Scenario {
+    /// The faults of the text, without the numbers of their lines.
+    pub fn bare_faults(&self) -> Vec<Fault> {
+        self.faults.iter().map(|line| line.fault.clone()).collect()
+    }
+}
+
 /// A word of the text that has no effect, with the reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {

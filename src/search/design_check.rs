@@ -383,7 +383,7 @@ impl DesignCheck {
                     &self.subject.scenario,
                     self.doubting.as_ref().map_or("", |own| &own.text),
                 );
-                let faults = &Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+                let faults = &scenario.bare_faults();
                 let trace = crate::engine::simulation::run(&scenario.program, faults, self.limits.events_max);
                 self.client_rules
                     .extend(was_used(scenario, &Outline::new(text), &trace).then_some(*name));

@@ -21,7 +21,7 @@ pub(crate) fn with_trials(of_crashes: Verdict, doubts: &[Doubt]) -> Verdict {
 
 /// The verdict of the run as written, if it breaks a promise with the crashes and pauses that a sweep leaves out.
 pub(crate) fn written_failure(scenario: &Scenario, events_max: u32) -> Option<Verdict> {
-    let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+    let faults = scenario.bare_faults();
     if kept_in_sweeps(&faults) == faults {
         return None;
     }
@@ -48,7 +48,7 @@ impl Doubt {
     /// The cause of its failure, which takes further runs. `None` if no text can state its run.
     pub fn cause(&self, language: Language) -> Option<String> {
         let (failure, scenario) = (self.failure.as_ref()?, parse_if_valid(self.text.as_ref()?)?);
-        let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+        let faults = scenario.bare_faults();
         let trace = run(&scenario.program, &faults, CHECK_EVENTS);
         let Some(known) = &failure.finding else {
             let notes = verdict::stop_notes(&scenario.program, &trace.last);

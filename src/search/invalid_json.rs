@@ -9,7 +9,7 @@ use crate::base::value::{Row, Value};
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Trace, run};
 use crate::model::expression::{TypeDetail, is_json, looks_like_json};
-use crate::model::program::{Fault, Program, Scenario, Service, TableColumn};
+use crate::model::program::{Program, Scenario, Service, TableColumn};
 use std::collections::BTreeSet;
 
 /// Letters of the value in the sentence.
@@ -37,7 +37,7 @@ impl InvalidJson {
         }
 
         found.examine(text, usual);
-        let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+        let faults = scenario.bare_faults();
         if faults != usual.faults() {
             found.examine(text, &run(program, &faults, events_max));
         }

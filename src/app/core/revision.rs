@@ -1,7 +1,6 @@
 //! Offers that the reader has taken for the open document, and the design before the first of them.
 
 use super::design_text::same_design;
-use super::scenario::bare;
 use crate::base::texts::Language;
 use crate::change::edits::Offer;
 use crate::language::outline::has_same_code;
@@ -42,7 +41,7 @@ impl Revision {
         };
         let changes = self.offers.iter().map(|offer| offer.sentence(language));
         // What remained was counted under the faults of that time.
-        let kept = |text| parse_if_valid(text).map(|scenario| kept_in_sweeps(&bare(&scenario.faults)));
+        let kept = |text| parse_if_valid(text).map(|scenario| kept_in_sweeps(&scenario.bare_faults()));
         let is_current = kept(text) == kept(&last.text);
         let remaining = last.remaining.iter().filter(|_| is_current);
         changes

@@ -6,7 +6,7 @@
 use super::pairs::PairMap;
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::kept::DocumentId;
-use crate::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, bare};
+use crate::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun};
 use crate::app::core::search_protocol::{SearchRequest, SearchResult, SearchUpdate, WorkerCommand};
 use crate::app::core::session::{Session, Tab};
 use crate::base::texts;
@@ -239,7 +239,7 @@ impl StartedSearch {
 
     /// The worst finding of a run with these faults. None: healthy, or too long to be made at once.
     fn finding_of(&self, faults: &[Fault]) -> Option<Finding> {
-        let mut all = bare(&self.scenario.faults);
+        let mut all = self.scenario.bare_faults();
         all.extend_from_slice(faults);
         let run = JudgedRun::of(&self.scenario, &all, EVENTS_AT_ONCE, &UndisturbedRun::default());
         let is_cut = run.is_cut();

@@ -1,6 +1,5 @@
 //! Makes a search in slices and reports after each.
 
-use crate::app::core::scenario::bare;
 use crate::app::core::search_protocol::{SearchRequest, SearchResult, SearchUpdate};
 use crate::app::core::slices::WorkBudget;
 use crate::engine::simulation;
@@ -36,13 +35,13 @@ impl SearchWorker {
     /// The text has errors: this program has not read it before.
     pub fn begin(request: &SearchRequest) -> Result<SearchWorker, String> {
         let scenario = language::parse(&request.text).map_err(|_| "the scenario has errors".to_owned())?;
-        let without = simulation::run(&scenario.program, &bare(&scenario.faults), USUAL_MAX);
+        let without = simulation::run(&scenario.program, &scenario.bare_faults(), USUAL_MAX);
         let ends = without.ended != Ended::Bound;
         let events = u32::try_from(without.events.len()).unwrap_or(USUAL_MAX);
         let question = SearchQuery {
             faults_min: 0,
             faults_max: request.faults_max.clamp(1, crate::search::FAULTS_MAX),
-            standing: bare(&scenario.faults),
+            standing: scenario.bare_faults(),
             orders: request.orders,
             whole: request.whole,
             // A fault may make a run longer, but not many times as long. The command line's sweep says the same.

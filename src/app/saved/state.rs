@@ -8,7 +8,6 @@ use crate::app::core::kept::{
     DocumentId, InvalidEdit, KeptKey, KeptScenario, StorageAnswer, StorageRequest, TextBehindAddress,
 };
 use crate::app::core::presets::{self, PresetSummary};
-use crate::app::core::scenario::bare;
 use crate::app::core::session::{NoticeKind, Overlay, Session, StartOptions};
 use crate::base::texts::Language;
 use crate::export::title::Title;
@@ -52,7 +51,7 @@ impl SavedScenario {
             let text = &self.kept.text;
             presets::text(presets::origin(text))?;
             let scenario = crate::language::parse_if_valid(text)?;
-            let faults = bare(&scenario.faults);
+            let faults = scenario.bare_faults();
             Some(Language::ALL.map(|language| Title::of(text, &scenario, &faults, language).line(language)))
         });
         Some(titles.as_ref()?[language as usize].clone())

@@ -2,7 +2,6 @@
 
 use crate::app::core::carried::CarriedDiagram;
 use crate::app::core::design_text::with_faults_of;
-use crate::app::core::scenario::bare;
 use crate::app::core::session::Session;
 use crate::base::texts::{self, Language};
 use crate::change::edits::switches::{self, Switch, SwitchKind};
@@ -35,7 +34,7 @@ impl OpenedDesign {
         let scenario = Rc::new(load::read(&text).ok()?);
         let check = session
             .checks
-            .with_foreign_faults(&text, &scenario, &bare(&scenario.faults));
+            .with_foreign_faults(&text, &scenario, &scenario.bare_faults());
         Some(OpenedDesign { text, scenario, check })
     }
 

@@ -1,7 +1,7 @@
 //! The outcome of each choice of a switch: the design that it gives, with one crash at each crash point.
 
 use crate::app::core::design_text::same_design;
-use crate::app::core::scenario::{LoadedScenario, bare};
+use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::slices::SLICE;
 use crate::base::value::Name;
 use crate::change::edits::switches::{self, RelayNames, Switch};
@@ -102,7 +102,7 @@ impl Choices {
         let choice = self.switch.choices().get(self.outcomes.len())?;
         let text = self.found.as_ref()?.apply(choice.name(), RelayNames::AfterService)?;
         let scenario = Rc::new(load::read(&text).ok()?);
-        Some(checks.of(&text, &scenario, &bare(&scenario.faults)))
+        Some(checks.of(&text, &scenario, &scenario.bare_faults()))
     }
 }
 

@@ -282,7 +282,7 @@ impl BoundSearch {
             let Some(scenario) = language::parse_if_valid(&text) else {
                 continue;
             };
-            let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+            let faults = scenario.bare_faults();
             let options = CheckOptions::with_foreign_faults(&faults);
             let check = DesignCheck::of(&text, &Rc::new(scenario), options, CheckLimits::QUICK);
             self.recommended.push((value, check));

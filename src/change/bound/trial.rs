@@ -96,7 +96,7 @@ impl Sample {
 /// Starts the check of a text. Returns `None` if it is invalid.
 pub(super) fn check(text: &str, with_crash: bool, plan: TimingPlan) -> Option<DesignCheck> {
     let scenario = Rc::new(language::parse_if_valid(text)?);
-    let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+    let faults = scenario.bare_faults();
     let mut options = CheckOptions {
         standing: faults
             .iter()

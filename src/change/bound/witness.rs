@@ -9,7 +9,7 @@ use crate::judge::describe;
 use crate::judge::verdict::{self, Assessment, Verdict};
 use crate::judge::why;
 use crate::language::{self, edit, outline::Outline};
-use crate::model::program::{Fault, FaultKind, Scenario};
+use crate::model::program::{FaultKind, Scenario};
 use crate::search::{Horizon, events_with_fault};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,7 +89,7 @@ fn with_crashes(text: &str, crashes: &TrialCrashes) -> String {
 
 fn assessed(text: &str, case: &RunConditions) -> Option<(Scenario, Trace, Assessment)> {
     let scenario = language::parse(text).ok()?;
-    let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+    let faults = scenario.bare_faults();
     let events_max = match case.crashes {
         TrialCrashes::One(_) => events_with_fault(BOUND_EVENTS),
         TrialCrashes::None | TrialCrashes::Own => BOUND_EVENTS,

@@ -74,7 +74,7 @@ fn forbidding_promise(doubt: &Doubt) -> Option<ForbiddingPromise> {
     let text = doubt.text.as_ref()?;
     let scenario = Rc::new(parse_if_valid(text)?);
     let program = &scenario.program;
-    let mut faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+    let mut faults = scenario.bare_faults();
     let (found, _) = end_of(program, &faults, UNDISTURBED_EVENTS);
     faults.retain(|fault| Some(fault) != doubt.fault.as_ref());
     let trace = run(program, &faults, UNDISTURBED_EVENTS);

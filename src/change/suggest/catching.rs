@@ -38,7 +38,7 @@ pub(crate) struct CatchingSearch {
 impl CatchingSearch {
     /// `None` if it would take long.
     pub fn new(text: &str, scenario: &Rc<Scenario>) -> Option<CatchingSearch> {
-        let standing = kept_in_sweeps(&Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone())));
+        let standing = kept_in_sweeps(&scenario.bare_faults());
         let trace = run(&scenario.program, &standing, UNDISTURBED_EVENTS);
         if trace.ended == Ended::Bound || trace.crash_points.len().saturating_mul(trace.cost()) > ADVICE_EVENTS {
             return None;

@@ -2,7 +2,6 @@
 
 use crate::base::value::Name;
 use crate::cli::crash_points::{SharedSweep, TriedPoint, why_unknown, with_crash};
-use crate::cli::faults;
 use crate::cli::workers::Workers;
 use crate::engine::simulation::trace::CrashPoint;
 use crate::engine::simulation::{Trace, run};
@@ -49,7 +48,7 @@ impl<'a> Crashes<'a> {
 
     /// Completes the check of the design: its assumptions and its doubts, within this much work.
     pub fn check(&self, text: &str, work_max: u64) -> DesignCheck {
-        let options = CheckOptions::limited(&faults(self.scenario), self.events_max);
+        let options = CheckOptions::limited(&self.scenario.bare_faults(), self.events_max);
         let limits = CheckLimits {
             work_max,
             ..CheckLimits::events(self.events_max)

@@ -183,7 +183,7 @@ impl<'a> Examination<'a> {
     fn default_notes(&self, scenario: &Scenario, length: Millis) -> Vec<(u16, String)> {
         let mut assumed = settings::assumed(scenario, length);
         if self.unfinished.is_empty() && !assumed.is_empty() {
-            let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+            let faults = scenario.bare_faults();
             let deciding = DecidingDefaults::new(&Rc::new(scenario.clone()), &faults, length).all_possible();
             assumed.retain(|setting| deciding.contains(&setting.default));
         }
@@ -287,7 +287,7 @@ impl<'a> Examination<'a> {
 
     /// Returns the length of the run as written.
     fn examine(&mut self, scenario: &Scenario, chosen_limit: Option<u32>, workers: &Workers) -> Millis {
-        let own: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+        let own = scenario.bare_faults();
         let standing = kept_in_sweeps(&own);
         let text = &self.document.text;
         let run_with = |faults: &[Fault]| {

@@ -1,7 +1,6 @@
 //! Tries faults of several kinds on all threads: each single one, or combinations until one breaks a promise.
 
 use crate::base::texts::Language;
-use crate::cli::faults;
 use crate::cli::workers::{Part, SLICE, Workers, spans, spans_of_sweep};
 use crate::engine::simulation::trace::CrashPoint;
 use crate::export::json::{SearchReport, SweepReport};
@@ -39,7 +38,7 @@ impl SharedSearch<'_> {
         let filters = self.kinds.cloned().unwrap_or_default().filters();
         SearchQuery {
             orders: self.orders,
-            ..SearchQuery::smallest(filters, self.faults_max, &faults(scenario), self.events_max)
+            ..SearchQuery::smallest(filters, self.faults_max, &scenario.bare_faults(), self.events_max)
         }
     }
 

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 /// Writes the design of a scenario; `text` is its text. Its faults are left out.
 pub fn design(text: &str, scenario: &Scenario) -> String {
-    let faults: Vec<_> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+    let faults = scenario.bare_faults();
     let title = Title::among_designs(text, scenario, &faults, Language::En).line(Language::En);
     let mut writer = DiagramWriter::new(if scenario.title.is_empty() { "" } else { &title });
     // `import` reads the mark back.

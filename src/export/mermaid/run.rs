@@ -53,7 +53,7 @@ pub fn run(scenario: &Scenario, language: Language) -> String {
 impl RunDiagram {
     /// Runs a scenario with its own faults for at most `events_max` events.
     pub fn of(scenario: &Scenario, events_max: u32, language: Language) -> RunDiagram {
-        let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+        let faults = scenario.bare_faults();
         let trace = simulate(&scenario.program, &faults, events_max);
         // Shows what would have come next without a crash.
         let others: Vec<Fault> = faults

@@ -118,7 +118,7 @@ impl Answer {
     }
 
     pub(super) fn judged(text: String, scenario: Rc<Scenario>, events_max: u32) -> Answer {
-        let faults = faults(&scenario);
+        let faults = scenario.bare_faults();
         let trace = run(&scenario.program, &faults, events_max);
         Answer {
             text,
@@ -137,7 +137,7 @@ impl Answer {
     }
 
     pub fn faults(&self) -> Vec<Fault> {
-        faults(&self.scenario)
+        self.scenario.bare_faults()
     }
 
     /// The reasons why the verdict is no result yet.
@@ -271,10 +271,6 @@ impl HoldingDesign {
     }
 }
 
-fn faults(scenario: &Scenario) -> Vec<Fault> {
-    scenario.faults.iter().map(|line| line.fault.clone()).collect()
-}
-
 fn limits(events_max: u32) -> CheckLimits {
     CheckLimits {
         work_max: WORK_MAX,
@@ -284,7 +280,7 @@ fn limits(events_max: u32) -> CheckLimits {
 
 /// Begins the sweep of a design under its own faults.
 pub(super) fn check(scenario: &Rc<Scenario>, events_max: u32) -> DesignCheck {
-    DesignCheck::new(scenario, &faults(scenario), limits(events_max))
+    DesignCheck::new(scenario, &scenario.bare_faults(), limits(events_max))
 }
 
 /// The same with its assumptions and doubts.
@@ -292,7 +288,7 @@ pub(super) fn whole_check(text: &str, scenario: &Rc<Scenario>, events_max: u32) 
     DesignCheck::of(
         text,
         scenario,
-        CheckOptions::crashes(&faults(scenario)),
+        CheckOptions::crashes(&scenario.bare_faults()),
         limits(events_max),
     )
 }

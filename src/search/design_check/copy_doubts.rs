@@ -44,7 +44,7 @@ impl DesignCheck {
             return None;
         }
         let scenario = Rc::new(load::read(&text).ok()?);
-        let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+        let faults = scenario.bare_faults();
         let mut options = CheckOptions::with_foreign_faults(&faults);
         options
             .tolerance

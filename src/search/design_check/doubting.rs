@@ -85,7 +85,7 @@ impl DesignCheck {
         doubting.unused = verdict::unused_promises(scenario, &trace.last);
         doubting.is_owing = trace.faults().is_empty() || verdict::is_owing(scenario, &trace.last);
         if !doubting.is_owing || !doubting.unused.is_empty() {
-            let own = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+            let own = scenario.bare_faults();
             let ends = [Vec::new(), own].map(|faults| end_of(&scenario.program, &faults, events_max).0);
             // The faults are not to blame if the promises only forbid something.
             doubting.is_owing |= !verdict::is_owing(scenario, &ends[0]);
@@ -213,7 +213,7 @@ impl DesignCheck {
         added: &[Fault],
         verdict: Verdict,
     ) -> (Option<verdict::Finding>, bool) {
-        let own = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+        let own = scenario.bare_faults();
         let faults = [&kept_in_sweeps(&own), added].concat();
         let (world, ended) = end_of(&scenario.program, &faults, events_with_fault(self.limits.events_max));
         let mut tolerance = self.subject.options.tolerance.clone();

@@ -215,7 +215,7 @@ impl CheckedDesign {
     /// Parses an edited text, which is swept under its own faults.
     fn for_breach(&self, text: &str) -> Option<(Scenario, CheckOptions)> {
         let scenario = crate::judge::load::read(text).ok()?;
-        let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+        let faults = scenario.bare_faults();
         let mut options = CheckOptions::with_foreign_faults(&faults);
         options.events_max = EventLimit::Short;
         options.tolerance.findings = [&self.options.tolerance.findings[..], &[FindingKind::Growth]].concat();

@@ -73,14 +73,16 @@ pub fn heading(session: &Session) -> Heading {
 /// The front page has its own invitation, and a design that holds needs no cure.
 fn cure_of_example(id: &str, session: &Session) -> Option<&'static str> {
     let has_failing_point = || {
-        scenarios::design_numbers()
-            .remove(id)
-            .is_some_and(|number| number.holding < number.points)
+        let number = scenarios::design_numbers().remove(id);
+        number.is_some_and(|number| number.holding < number.points)
     };
+    let fails = || !session.loaded.run.verdict().is_healthy() || scenarios::fails_trial(id) || has_failing_point();
+    if id.is_empty() || session.greeting != Greeting::None || !fails() {
+        return None;
+    }
     let mut examples = questions::examples(session.language).into_iter();
-    let example = examples.find(|example| example.broken == id || example.evidence.contains(&id))?;
-    let fails = !session.loaded.run.verdict().is_healthy() || scenarios::fails_trial(id) || has_failing_point();
-    (fails && session.greeting == Greeting::None).then_some(example.cure)
+    let example = examples.find(|example| example.broken == id || example.evidence.contains(&id));
+    example.map(|example| example.cure)
 }
 
 /// Searches the texts: to parse all presets would take too long for each drawing.

@@ -2,7 +2,6 @@
 
 use crate::app::core::command::{Command, Effect, Opening};
 use crate::app::core::presets::{self, in_language};
-use crate::app::core::scenario::bare;
 use crate::app::core::session::{FileNotice, Notice, NoticeId, NoticeKind, Session};
 use crate::base::texts;
 use crate::catalog::challenges;
@@ -153,7 +152,7 @@ fn title(session: &Session, opening: &Opening) -> String {
 fn text_title(session: &Session, text: &str) -> String {
     let scenario = crate::language::parse(text).ok();
     match scenario.filter(|scenario| !scenario.title.is_empty()) {
-        Some(scenario) => Title::of(text, &scenario, &bare(&scenario.faults), session.language).name,
+        Some(scenario) => Title::of(text, &scenario, &scenario.bare_faults(), session.language).name,
         None => texts::shared_program(session.language).to_owned(),
     }
 }

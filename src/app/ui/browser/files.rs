@@ -4,7 +4,7 @@ use crate::language::input::{self, NotText, TextKind};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, window};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{DataTransfer, DragEvent, Element, File, FileList, FileReader, HtmlElement, HtmlInputElement};
+use web_sys::{DataTransfer, DragEvent, File, FileList, FileReader, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 /// Larger files are no scenarios.

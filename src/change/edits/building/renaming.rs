@@ -7,7 +7,7 @@ use super::named::Named;
 use super::spelling::is_well_spelled;
 use super::uses::with_name;
 use crate::base::limits::UNDISTURBED_EVENTS;
-use crate::change::edits::{faults, read};
+use crate::change::edits::read;
 use crate::engine::simulation::end_of;
 use crate::judge::verdict::judge;
 use crate::model::program::part::Part;
@@ -100,7 +100,7 @@ fn is_taken(program: &Program, named: Named, name: &str) -> bool {
 type Outcome = (u32, Vec<(usize, FindingKind)>);
 
 fn outcome(scenario: &Scenario) -> Outcome {
-    let (end, _) = end_of(&scenario.program, &faults(scenario), UNDISTURBED_EVENTS);
+    let (end, _) = end_of(&scenario.program, &scenario.bare_faults(), UNDISTURBED_EVENTS);
     let findings = judge(scenario, &end).into_iter();
     (
         end.event_count(),

@@ -6,9 +6,9 @@ use super::side_effects::{SideEffects, SlowLock, Writes, called_parties, writes_
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
 use crate::base::sorting::Inserting;
 use crate::base::value::Name;
+use crate::change::edits::read;
 use crate::change::edits::reading::facts::shares_transaction;
 use crate::change::edits::table::{EDITS, Edit, EditRole, EditTrait};
-use crate::change::edits::{faults, read};
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{self, Trace, World};
 use crate::judge::verdict::{self, Verdict};
@@ -216,7 +216,7 @@ impl Candidate {
 
     fn new(proposal: Proposal, run: OwnRun, undisturbed: &Trace, events_max: u32) -> Candidate {
         let assessment = verdict::assess(&run.scenario, &[], &undisturbed.last, undisturbed.ended);
-        let disturbed = Some(faults(&run.scenario)).filter(|faults| !faults.is_empty());
+        let disturbed = Some(run.scenario.bare_faults()).filter(|faults| !faults.is_empty());
         let disturbed = disturbed.map(|faults| simulation::run(&run.scenario.program, &faults, events_max));
         Candidate {
             side_effects: SideEffects::of(&Vec::from_iter([undisturbed].into_iter().chain(&disturbed))),
@@ -274,6 +274,6 @@ impl Candidate {
     }
 
     fn options(&self) -> CheckOptions {
-        CheckOptions::with_own_run(&faults(&self.run.scenario))
+        CheckOptions::with_own_run(&self.run.scenario.bare_faults())
     }
 }

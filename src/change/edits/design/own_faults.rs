@@ -1,7 +1,7 @@
 //! Adapts the fault lines and the `expect` line of a text to its edited program.
 
 use crate::base::limits::REPAIR_EVENTS;
-use crate::change::edits::{faults, read};
+use crate::change::edits::read;
 use crate::engine::simulation::{self, Trace};
 use crate::judge::verdict::{self, Assessment, Note, Verdict};
 use crate::language::edit;
@@ -23,7 +23,7 @@ pub(crate) struct OwnRun {
 
 impl OwnRun {
     pub fn of(text: String, scenario: Rc<Scenario>) -> OwnRun {
-        let (assessment, events) = assessed(&scenario, &faults(&scenario));
+        let (assessment, events) = assessed(&scenario, &scenario.bare_faults());
         OwnRun {
             assessment: assessment.in_shown_order(&scenario),
             events,
@@ -51,7 +51,7 @@ impl OwnRun {
     }
 
     fn crash_after_commit<'t>(&self, undisturbed: &'t Trace) -> Option<&'t Point> {
-        let [Fault::Crash(crashed, _)] = &*faults(&self.scenario) else {
+        let [Fault::Crash(crashed, _)] = &*self.scenario.bare_faults() else {
             return None;
         };
         let is_idle =

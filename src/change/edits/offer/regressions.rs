@@ -5,9 +5,9 @@
 
 use crate::base::translated::Translated;
 use crate::change::edits::design::candidate::Candidate;
+use crate::change::edits::read;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::switches::{SwitchKind, set_to};
-use crate::change::edits::{faults, read};
 use crate::judge::describe::fault_as_condition;
 use crate::search::probe_faults;
 
@@ -148,9 +148,9 @@ impl SideBySide {
         let strict = [original, offered].map(|own| with_exactly_one(own));
         let replaced = |faults: Vec<Fault>| (Situation::Faults(faults.clone()), strict.clone(), faults);
         let lasting = |fault: &Fault| fault.with_repetition(true).unwrap_or_else(|| fault.clone());
-        let (own, singles) = (faults(original), failing_requests(original));
+        let (own, singles) = (original.bare_faults(), failing_requests(original));
         // An edit can reorder steps, so the same crash line may interrupt different work in the two texts.
-        let is_comparable = own == faults(offered) && !designs[0].has_fault(FaultKind::Crash);
+        let is_comparable = own == offered.bare_faults() && !designs[0].has_fault(FaultKind::Crash);
         let own_lasting = Some(Vec::from_iter(own.iter().map(lasting))).filter(|lines| is_comparable && *lines != own);
         let mut open = VecDeque::from_iter(is_comparable.then(|| (Situation::OwnFaults, strict.clone(), own)));
         open.extend(singles.iter().map(|fault| replaced(vec![fault.clone()])));

@@ -18,7 +18,6 @@ use crate::base::value::Millis;
 use crate::change::edits::design::candidate::Candidate;
 use crate::change::edits::design::own_faults::assessed;
 use crate::change::edits::design::swept::Swept;
-use crate::change::edits::faults;
 use crate::engine::simulation::run;
 use crate::judge::verdict::Verdict;
 use crate::model::program::Fault;
@@ -98,7 +97,7 @@ pub(crate) fn only_outlasts_fault(original: &Swept, offered: &Candidate) -> bool
         return false;
     }
 
-    let written = faults(&offered.run.scenario);
+    let written = offered.run.scenario.bare_faults();
     let longer = Vec::from_iter(written.iter().map(lengthened));
     if longer == written {
         return false;

@@ -5,9 +5,9 @@ use crate::change::edits::design::candidate::{Candidate, LIMITS};
 use crate::change::edits::design::swept::Swept;
 use crate::change::edits::offer::Offer;
 use crate::change::edits::offer::regressions::SideBySide;
+use crate::change::edits::read;
 use crate::change::edits::rules::shortlist::Shortlisted;
 use crate::change::edits::table::EditRole;
-use crate::change::edits::{faults, read};
 use crate::search::{CheckOptions, CheckState, DesignCheck, KeptChecks};
 
 /// The running stage of an examination.
@@ -107,7 +107,7 @@ fn seek_doubts(offer: Offer, has_held_in_timings: bool) -> StageResult {
         return StageResult::Passed(offer);
     }
 
-    let options = CheckOptions::crashes(&faults(&scenario));
+    let options = CheckOptions::crashes(&scenario.bare_faults());
     let mut check = DesignCheck::of(&offer.text, &scenario, options, LIMITS);
     if has_held_in_timings {
         check = check.without_timings();

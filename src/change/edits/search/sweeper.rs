@@ -2,7 +2,6 @@
 
 use crate::base::limits::{QUICK_CHECK_EVENTS, REPAIR_EVENTS};
 use crate::change::edits::design::candidate::Candidate;
-use crate::change::edits::faults;
 use crate::engine::simulation::{end_of, trace::Ended};
 use crate::model::program::Scenario;
 use crate::search::{CheckStage, CheckState, KeptChecks, SmallCopy, StagedCheck};
@@ -33,7 +32,7 @@ impl Sweeper {
 
     /// Uses the kept checks, unless their larger limit of events would change the final offers.
     pub fn sharing(kept: &KeptChecks, stage: CheckStage, text: &str, scenario: &Rc<Scenario>) -> Sweeper {
-        let check = kept.of(text, scenario, &faults(scenario));
+        let check = kept.of(text, scenario, &scenario.bare_faults());
         let is_endless = check.whole().state() == CheckState::Endless;
         let events_max = match check.is_too_large() {
             // Only its first visits will ever be tried.
@@ -50,7 +49,7 @@ impl Sweeper {
 
     /// Waits for the doubts of each text, too.
     pub fn with_doubts(kept: &KeptChecks, text: &str, scenario: &Rc<Scenario>) -> Sweeper {
-        let check = kept.of(text, scenario, &faults(scenario));
+        let check = kept.of(text, scenario, &scenario.bare_faults());
         Sweeper {
             kept: Some(kept.clone()),
             stage: CheckStage::Whole,
@@ -80,7 +79,7 @@ impl Sweeper {
 
     fn check(&self, candidate: &Candidate, text: &str, scenario: &Rc<Scenario>) -> StagedCheck {
         match &self.kept {
-            Some(kept) => kept.of(text, scenario, &faults(scenario)),
+            Some(kept) => kept.of(text, scenario, &scenario.bare_faults()),
             None => StagedCheck::new(candidate.whole_check()),
         }
     }

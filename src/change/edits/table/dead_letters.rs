@@ -5,7 +5,6 @@
 use super::declarations::{supports, without_rule};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::value::{Row, Value};
-use crate::change::edits::faults;
 use crate::change::edits::reading::editable::{Editable, free};
 use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::message_ids::identity;
@@ -25,7 +24,7 @@ const DELIVERIES_MAX: u32 = 5;
 pub fn dead_letter(editable: &Editable<'_>) -> Vec<String> {
     let program = &editable.scenario.program;
     // A refusal can stand for a bad message. After another fault a sound message fails, and has a better cure.
-    let mut refusals = faults(editable.scenario);
+    let mut refusals = editable.scenario.bare_faults();
     refusals.retain(|fault| fault.kind() == FaultKind::Refuse);
     let trace = LazyCell::new(|| run(program, &refusals, REPAIR_EVENTS));
 

@@ -107,7 +107,7 @@ fn skipping_changes_no_preset() {
     const HOUR: i64 = 3_600_000;
     for preset in scenarios::all() {
         let scenario = parse(preset.text).expect("a preset");
-        let faults = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+        let faults = scenario.bare_faults();
         if run(&scenario.program, &faults, EVENTS_MAX).ended_at <= HOUR {
             assert_same_run(&scenario, &faults);
         }
