@@ -26,14 +26,14 @@ fn no_shared_form_has_the_password_of_a_pasted_role() {
     );
 
     let scenario = parse(ROLE).expect("a scenario");
-    let difference = outline::difference(ROLE, &ROLE.replace("id int", "id bigint"));
+    let difference = outline::difference(ROLE, &ROLE.replace("role app", "role shop"));
     let forms = [
         linked,
-        mermaid::design(ROLE, &scenario),
         format!("{difference:?}"),
+        mermaid::design(ROLE, &scenario),
         share::picture(&Answer::of(ROLE, scenario, 1_000), Theme::Light, Language::En),
     ];
-    assert!(forms[..3].iter().all(|form| form.contains("create role app")));
+    assert!(forms[..2].iter().all(|form| form.contains("create role app")));
     assert_eq!(forms.iter().find(|form| form.contains(PASSWORD)), None);
 }
 

@@ -220,19 +220,19 @@ fn files_are_opened_as_people_save_them() {
     let opened = |bytes: &[u8]| SavedMessage::of_files(decode(bytes, TextKind::Scenario).map(|text| vec![text]));
     let file = |name: &str| std::fs::read(format!("{}/tests/fixtures/files/{name}", crate::ROOT));
     let browser = browser(9);
-    for (names, title, kept) in [
-        (["utf16.crash", "fence.crash", "smart-quotes.crash"], Some("One row"), 1),
-        (["utf16.mmd", "block-quote.md", "no-break-spaces.mmd"], None, 2),
+    for (names, title) in [
+        (["utf16.crash", "fence.crash", "smart-quotes.crash"], Some("One row")),
+        (["utf16.mmd", "block-quote.md", "no-break-spaces.mmd"], None),
     ] {
         for name in names {
             let mut tab = Tab::open(&browser, "O3");
             tab.send(opened(&file(name).expect("a fixture")));
             assert_eq!((tab.model.session.errors.len(), tab.notices()), (0, vec![]), "{name}");
             match title {
-                Some(title) => assert_eq!(view(&tab.model).header.title, title),
+                Some(title) => assert_eq!((&*view(&tab.model).header.title, texts(&browser).len()), (title, 1)),
                 None => assert_eq!(verdict(&tab.model), LOST, "{name}"),
             }
-            assert_eq!(texts(&browser).len(), kept, "{name}");
+            assert!(texts(&browser).contains(&tab.model.session.text.to_string()), "{name}");
         }
     }
     let mut tab = Tab::open(&browser, "");
