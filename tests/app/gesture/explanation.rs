@@ -35,12 +35,12 @@ fn many_promises_are_all_told_and_the_broken_ones_first() {
 
 #[test]
 #[ignore = "slow: make test-all"]
-fn the_player_speaks_of_the_breaking_step_and_the_cause_of_missed_requests() {
+fn the_player_speaks_of_the_harm_and_the_cause_of_missed_requests() {
     let mut visit = Visit::with_bolt(opened(PARCEL_LABELS));
     let caption = visit.view.controls.caption.to_string();
-    assert!(
-        caption.starts_with("dhl carries out") && caption.contains("shipment 5001"),
-        "{caption}"
+    assert_eq!(
+        caption,
+        "The run has ended, and shipment 5001 has reached the outside party dhl more than once."
     );
 
     visit.drop_at("warehouse-api crashes after the insert into outbox");

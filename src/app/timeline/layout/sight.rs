@@ -75,18 +75,21 @@ impl<'a> Sight<'a> {
         let (top, bottom) = self.edges();
         let parts = whole_row.into_iter().chain(breach.as_ref().map(steps_of));
         let mut with_bolt = parts.map(|part| (bolt.0.min(part.0), bolt.1.max(part.1)));
-        let above_sign = (bolt.0, bolt.1 + self.harm_below(bolt).map_or(0, |_| HARM_SIGN));
-        self.revealing(
-            with_bolt
-                .find(|both| both.1 - both.0 <= bottom - top)
-                .unwrap_or(above_sign),
-        )
+        let alone = self.harm_below(bolt).map_or(bolt, |_| self.with_signs(bolt));
+        self.revealing(with_bolt.find(|both| both.1 - both.0 <= bottom - top).unwrap_or(alone))
+    }
+
+    /// The stretch of the bolt with the sign of the harm below it, and that of the lanes above it if there are any.
+    fn with_signs(self, (from, to): (i32, i32)) -> (i32, i32) {
+        let mut rows = self.band.sheet.rows.iter();
+        let has_lanes_above = rows.any(|row| row.place.top < from && !row.names.is_empty());
+        (from - SIGN * i32::from(has_lanes_above), to + HARM_SIGN)
     }
 
     /// The first bar of a breach below the bolt, with its row, if a phone has the height for both.
     fn harm_below(self, bolt: (i32, i32)) -> Option<(&'a LaneRow, &'a Shape)> {
-        let sheet = &self.band.sheet;
-        if !sheet.grid.is_narrow || bolt.1 - bolt.0 + HARM_SIGN > self.height {
+        let (sheet, (from, to)) = (&self.band.sheet, self.with_signs(bolt));
+        if !sheet.grid.is_narrow || to - from > self.height {
             return None;
         }
         let is_harm = |shape: &&Shape| shape.class.contains("breach") && !shape.texts.is_empty();
@@ -151,7 +154,13 @@ impl<'a> Sight<'a> {
         let whole = Vec::from_iter(sheet.rows.iter().filter(is_whole).map(|row| row.place));
         // A divider says nothing without the lanes below it, and needs no sign.
         let last = whole.iter().rfind(|place| place.lane.is_some());
-        match whole.first().zip(last) {
+        let has_lane_below = |divider: &RowPlace| {
+            whole
+                .iter()
+                .any(|place| place.lane.is_some() && place.top == divider.bottom())
+        };
+        let first = whole.iter().find(|place| place.lane.is_some() || has_lane_below(place));
+        match first.zip(last) {
             Some((first, last)) => (first.top.max(top), last.bottom().min(bottom)),
             None => (top, bottom),
         }
@@ -212,8 +221,10 @@ impl<'a> Sight<'a> {
         let furthest = hidden.last()?.place;
         let beyond = self.revealing((furthest.top, furthest.bottom()));
         // A wide page also draws the rows that its edges cut.
-        let rows = self.band.sheet.rows.iter();
-        let in_sight = rows.filter(|row| top < row.place.bottom() && row.place.top < bottom);
+        let is_cut =
+            |row: &&LaneRow| !self.band.sheet.grid.is_narrow && top < row.place.bottom() && row.place.top < bottom;
+        let rows = self.band.sheet.rows.iter().map(|row| &**row);
+        let in_sight = drawn().map(|row| &**row).chain(rows.filter(is_cut));
         let covered = Vec::from_iter(in_sight.filter(|row| self.has_name_under_sign(row, is_below)));
         let is_at_right = !covered.is_empty() && covered.iter().all(|row| self.has_room_for_sign(row));
         // Only the way to the breaking step is worth a name of a phone's few rows.
