@@ -238,8 +238,10 @@ fn other_promises(verdict: &view::VerdictView) -> Html {
 /// A lesson and an embedded page do not change their text.
 fn repair(props: &VerdictProps) -> Html {
     let is_offered = props.has_why && props.action.is_none();
-    let repair = props.verdict.repair.as_ref().filter(|_| is_offered);
-    repair.map_or_else(Html::default, |own| offer(own, &props.send))
+    match &props.verdict.repair {
+        Some(own) if is_offered => offer(own, &props.send),
+        _ => html! {},
+    }
 }
 
 fn action(props: &VerdictProps) -> Html {

@@ -93,7 +93,7 @@ pub fn on_escape_from_menu(close: Callback<()>) -> EventListener {
     })
 }
 
-/// Whether the key was pressed in an element that the selector names.
+/// Whether the event happened in an element that the selector names.
 pub fn is_in(event: &web_sys::Event, selector: &str) -> bool {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     element.is_some_and(|element| element.matches(selector).unwrap_or(false))

@@ -1,5 +1,6 @@
 //! The system picture on the screen: its room, and the item that is pointed at.
 
+use super::pointer::{closest, closest_attribute};
 use crate::judge::journey::ItemId;
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
@@ -61,7 +62,7 @@ pub fn light_pointed_items() -> Vec<EventListener> {
         let pointer = event.dyn_ref::<web_sys::PointerEvent>();
         let is_dragging = pointer.is_some_and(|pointer| pointer.buttons() != 0 && pointer.pointer_type() != "touch")
             || matches!(document().query_selector(".timeline-dragging"), Ok(Some(_)));
-        let items = closest(event, "[data-item]").and_then(|element| element.get_attribute("data-item"));
+        let items = closest_attribute(event, "data-item");
         let item = items
             .filter(|_| !is_dragging)
             .and_then(|items| items.split(' ').next()?.parse().ok());
@@ -77,10 +78,6 @@ pub fn light_pointed_items() -> Vec<EventListener> {
     ["pointerover", "focusin"]
         .map(|name| EventListener::new(&document(), name, light))
         .into()
-}
-
-fn closest(event: &Event, selector: &str) -> Option<Element> {
-    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
 
 fn for_each(selector: &str, change: &dyn Fn(Element)) {

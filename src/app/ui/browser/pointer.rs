@@ -89,10 +89,14 @@ pub fn prevent_touch_scrolling() -> EventListener {
     })
 }
 
+/// The element that an event hit, or the nearest one around it, that the selector names.
+pub(super) fn closest(event: &Event, selector: &str) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
+}
+
 /// An attribute of the element that an event hit, or of the nearest one around it that has the attribute.
 pub fn closest_attribute(event: &Event, name: &str) -> Option<String> {
-    let target = event.target()?.dyn_into::<Element>().ok()?;
-    target.closest(&format!("[{name}]")).ok()??.get_attribute(name)
+    closest(event, &format!("[{name}]"))?.get_attribute(name)
 }
 
 pub fn closest_number(event: &Event, name: &str) -> Option<usize> {

@@ -1,5 +1,6 @@
 //! Drops the second click of a double click: the first one may have put another button under the pointer.
 
+use super::pointer::closest;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::utils::window;
 use std::cell::RefCell;
@@ -36,8 +37,4 @@ pub fn drop_second_clicks() -> [EventListener; 2] {
             }
         })
     })
-}
-
-fn closest(event: &MouseEvent, selector: &str) -> Option<Element> {
-    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
