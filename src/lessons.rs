@@ -12,6 +12,7 @@ mod check;
 mod crash;
 mod design;
 mod examiner;
+mod former_relay_names;
 mod grade;
 mod number;
 mod observation;

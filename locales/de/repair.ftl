@@ -45,6 +45,8 @@ repair-rule = { $rule ->
     [fetch-one] einzeln abholen
     [dead-letter] Dead-Letter-Queue
     [release-periodically] Reservierungen regelmäßig freigeben
+    [forward-status] Status nur vorwärts ändern
+    [reject-poison] fehlerhafte Nachricht ablehnen
    *[other] Outbox
 }
 
@@ -90,6 +92,8 @@ edit-clause = { $edit ->
     [fetch-one] { $who } holt die Nachrichten einzeln ab
     [dead-letter] nach 5 Zustellungen kommt eine Nachricht in eine Dead-Letter-Queue und hält die anderen nicht mehr auf
     [release-periodically] alte Reservierungen werden jede Minute freigegeben, nicht nur beim Start
+    [forward-status] ein Update nennt die Status, die es ablösen darf, sodass eine verspätete Nachricht keinen früheren Status mehr setzt
+    [reject-poison] { $who } verschiebt eine nicht verarbeitbare Nachricht in eine Dead-Letter-Queue, wo sie die anderen nicht mehr aufhält
    *[other] { $who } speichert den Auftrag mit seinen Daten in einer Transaktion, und ein Relay sendet ihn aus der Outbox
 }
 edit-party = { $edit ->
@@ -106,7 +110,7 @@ edit-cost = { $edit ->
     [idempotency-key] Auch ein anderer Aufruf mit demselben Schlüssel wird verworfen, selbst wenn er andere Werte hat oder neue Arbeit ist.
     [number] Der neue Wert gilt auch, wenn nichts fehlschlägt. Was auf ihn wartet oder seinetwegen ausgelassen wird, ändert sich mit ihm.
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
-    [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen, selbst in einem anderen Block dieses Service, der die Inbox nutzt.
+    [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen.
     [acknowledge-last] Nach einem Absturz oder Fehler kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt. Eine Nachricht, die immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann die späteren aufhalten.
     [one-transaction] Ein Fehler oder Absturz vor dem Commit macht auch die früheren Anweisungen rückgängig, und nur ein neuer Versuch holt sie nach. Schlägt eine Anweisung immer fehl, werden die anderen nie committet. Andere Prozesse sehen die Zeilen erst nach dem Commit und können deshalb mit alten Zeilen arbeiten oder Arbeit übersehen. Ein hängender Prozess hält die Zeilen gesperrt.
     [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
@@ -131,12 +135,14 @@ edit-cost = { $edit ->
     [raise-error] Die Arbeit vor dem Fehler geschieht erneut. Was immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann Späteres aufhalten.
     [dead-letter] Auch eine fehlerfreie Nachricht wird aufgegeben, wenn ein Ausfall länger dauert als ihre Zustellungen. Jemand muss die Dead-Letter-Queue überwachen, und eine Nachricht, die von dort zurückkommt, hält die Reihenfolge nicht ein.
     [release-periodically] Dauert die Arbeit länger, als eine Reservierung gilt, übernimmt sie ein anderer Worker, und sie geschieht doppelt. Eine Zeile, die immer fehlschlägt, wird ohne Limit erneut genommen.
+    [forward-status] Eine Zeile mit einem Status, den das Update nicht nennt, bleibt ohne Fehler unverändert. Jeder neue Status muss in die Liste.
+    [reject-poison] Auch eine fehlerfreie Nachricht wird aufgegeben, wenn sie an einem Bug im Consumer scheitert. Jemand muss die Dead-Letter-Queue überwachen, und eine zurückgeholte Nachricht kommt außer der Reihe.
     [fetch-one] Der Consumer stellt mehr Anfragen, und sein Durchsatz sinkt.
     [one-handler] Der Durchsatz sinkt, und eine langsame Nachricht hält die späteren auf. Bei einem Rückstau kann die Lease oder die Zeit für einen Poll ablaufen, und Arbeit geschieht dann doppelt.
     [lock-rows] Ein Fehler oder Absturz vor dem Commit macht alle Änderungen seit der Sperre rückgängig. Andere Transaktionen warten auf diese Zeilen, ein Abbruch kann also zu spät kommen. Ein Vorgang, der immer fehlschlägt, kann die späteren aufhalten. Sperrt eine Transaktion in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen. Ändert ein aufgerufener Service diese Zeilen, blockiert er den Aufrufer.
     [send-after-commit] Schlägt die Anfrage fehl oder kommt ihr ein Absturz zuvor, bleiben die Änderungen committet und zeigen nicht, dass sie fehlt.
     [await-confirmation] Der Sender wird langsamer, und ein Senden, das immer fehlschlägt, kann seine spätere Arbeit aufhalten.
-    [outbox] Lässt sich die Anfrage nicht speichern, wird auch die Arbeit zurückgerollt. Das Relay sendet später als das Original, andere Nachrichten können also früher ankommen. Nach einem Absturz oder Fehler sendet es alle Anfragen einer Zeile erneut, und eine Zeile, die immer fehlschlägt, hält die späteren auf.
+    [outbox] Lässt sich die Anfrage nicht speichern, wird auch die Arbeit zurückgerollt. Das Relay sendet später als das Original, andere Nachrichten können also früher ankommen. Nach einem Absturz oder Fehler sendet es eine Zeile erneut, und eine Zeile, die immer fehlschlägt, hält die späteren auf.
    *[other] { "" }
 }
 
@@ -155,6 +161,8 @@ offer-fewer-promises = Versprechen, die brechen können: { $before } → { $afte
 offer-better-worst = schlimmster Ausgang: { $before } → { $after }
 
 offer-mends = Repariert { $service }.
+offer-mends-all-else = Alles andere ist repariert.
+offer-whole-design = Für den ganzen Entwurf: { $edits }
 offer-mends-in-part = Repariert { $service } teilweise.
 offer-left-twice = { $service } kann weiterhin { $place ->
     [queue] eine Nachricht doppelt an { $name } senden
@@ -305,7 +313,8 @@ offer-repeats-in-queue = { $points ->
    *[other] An { $points } Absturzstellen erhält die Queue eine Nachricht weiterhin doppelt.
 } Das Versprechen zählt jetzt stattdessen die Arbeit des Empfängers.
 
-offer-nothing = Die Suche fand keine Änderung, die alle ihre Prüfungen besteht. Eine andere Abhilfe kann es trotzdem geben. Versucht: { $tried }.
+offer-nothing = Die Suche fand keine Änderung, die alle ihre Prüfungen besteht. Eine andere Abhilfe kann es trotzdem geben.
+offer-tried = Versucht: { $tried }.
 offer-nothing-fits = Keine bekannte Änderung passt auf diesen Entwurf, daher wurde keine versucht.
 offer-no-repair = Die Suche fand keine Änderung, die den Fehler vollständig behebt.
 offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen. Eine Zeile wie `until 2min` oder ein früheres `until` kann helfen.

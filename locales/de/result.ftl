@@ -69,7 +69,6 @@ with-assumption = mit einer Annahme
 change-holds-so-far = hält bisher
 change-is-checking = wird noch geprüft …
 change-is-too-large = zu groß für eine vollständige Prüfung
-change-has-failed = hat den Rest der Prüfung nicht bestanden
 changes-now = Jetzt
 more-changes = Mehr
 change-costs = Was es kostet

@@ -46,6 +46,8 @@ repair-rule = { $rule ->
     [fetch-one] fetch one message
     [dead-letter] dead-letter queue
     [release-periodically] release claims periodically
+    [forward-status] only move the status forward
+    [reject-poison] reject a bad message
    *[other] outbox
 }
 
@@ -93,6 +95,8 @@ edit-clause = { $edit ->
     [fetch-one] { $who } fetches one message at a time
     [dead-letter] after 5 deliveries a message moves to a dead-letter queue, and no longer holds up the others
     [release-periodically] old claims are released every minute, not only at a start
+    [forward-status] an update names the statuses that it may leave, so a late message no longer sets an earlier one
+    [reject-poison] { $who } moves a message that it cannot process to a dead-letter queue, where it no longer holds up the others
    *[other] { $who } saves its request in an outbox, in one transaction with its data, and a relay sends it
 }
 edit-party = { $edit ->
@@ -109,7 +113,7 @@ edit-cost = { $edit ->
     [idempotency-key] Another call with the same key is dropped, too, even if it has other values or is new work.
     [number] The new value also applies when nothing fails. Whatever waits for it, or is skipped because of it, changes with it.
     [perhaps-never] A call that fails can be lost without a crash, too.
-    [inbox] Another message with the same id is skipped, too, even in another block of this service that uses the inbox.
+    [inbox] Another message with the same id is skipped, too.
     [acknowledge-last] After a crash or a failure the message comes again, and unguarded work is done twice. A message that always fails comes back until its attempts are used up, and can hold up the later ones.
     [one-transaction] A failure or a crash before the commit undoes the earlier statements, too, and only a retry brings them back. If one statement always fails, the others never commit. Other processes see none of the rows before the commit, so they can act on old ones or miss work. A process that hangs keeps the rows locked.
     [deduplication] Another message with the same id is dropped, too.
@@ -134,12 +138,14 @@ edit-cost = { $edit ->
     [raise-error] Work before the error is done again. An item that always fails comes back until its attempts are used up, and can hold up the later ones.
     [dead-letter] A sound message is given up, too, if an outage outlasts its deliveries. Somebody must watch the dead-letter queue, and a message that returns from it comes out of order.
     [release-periodically] Work that takes longer than a claim may last is taken by another worker, and done twice. A row that always fails is taken again without a limit.
+    [forward-status] A row with a status that the update does not name stays as it is, without an error. Add each new status to the list.
+    [reject-poison] A sound message is given up, too, if a bug of the consumer makes it fail. Somebody must watch the dead-letter queue, and a message that returns from it comes out of order.
     [fetch-one] The consumer makes more requests, and its throughput falls.
     [one-handler] Throughput falls, and a slow message holds up the later ones. With a backlog, the lease or the time for a poll can run out, and work is then done twice.
     [lock-rows] A failure or a crash before the commit undoes all changes since the lock. Other transactions wait for these rows, so a cancellation can come too late. An item that always fails can hold up the later ones. A transaction that locks rows in the opposite order can deadlock with this one, and one of them is then aborted. A called service that changes these rows blocks its caller.
     [send-after-commit] If the request fails, or a crash comes before it, the changes stay committed and do not show that it is missing.
     [await-confirmation] The sender is slower, and a publish that keeps failing can hold up its later work.
-    [outbox] If the request cannot be stored, the work is rolled back with it. The relay sends later than the original, so other messages can come first. After a crash or a failure it sends all requests of a row again, and a row that always fails holds up the later ones.
+    [outbox] If the request cannot be stored, the work is rolled back with it. The relay sends later than the original, so other messages can come first. After a crash or a failure it sends a row again, and a row that always fails holds up the later ones.
    *[other] { "" }
 }
 
@@ -161,6 +167,8 @@ offer-fewer-promises = promises that can break: { $before } → { $after }
 offer-better-worst = worst outcome: { $before } → { $after }
 
 offer-mends = Mends { $service }.
+offer-mends-all-else = Everything else is mended.
+offer-whole-design = For the whole design: { $edits }
 offer-mends-in-part = Mends { $service } in part.
 # Arguments: $name, $place, $service
 offer-left-twice = { $service } can still { $place ->
@@ -344,7 +352,8 @@ offer-repeats-in-queue = { $points ->
    *[other] At { $points } crash points the queue still gets a message twice.
 } The promise now counts the receiver's work instead.
 
-offer-nothing = The search found no change that passes all its checks. Another repair may still exist. Tried: { $tried }.
+offer-nothing = The search found no change that passes all its checks. Another repair may still exist.
+offer-tried = Tried: { $tried }.
 offer-nothing-fits = No known change fits this design, so none was tried.
 offer-no-repair = The search found no change that repairs this design completely.
 offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes. A line such as `until 2min`, or an earlier `until`, can help.

@@ -81,7 +81,6 @@ with-assumption = with an assumption
 change-holds-so-far = holds so far
 change-is-checking = still being checked …
 change-is-too-large = too large to check completely
-change-has-failed = failed the rest of the check
 changes-now = Now
 more-changes = More
 change-costs = What it costs

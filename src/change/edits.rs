@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `reading`, `writing` | the lines of a text and the facts of its program; the lines that several edits write |
+//! | `outbox` | puts requests into the one outbox of their database, and takes them out again |
 //! | `table` | the named [`EDITS`], each with its traits. An edit only proposes texts |
 //! | `design` | a proposed text with its runs and its sweep |
 //! | `rules` | which designs are offered, and in which order |
@@ -19,6 +20,7 @@ mod design;
 pub(crate) mod early_search;
 pub mod moves;
 mod offer;
+mod outbox;
 mod reading;
 mod rules;
 mod search;

@@ -1,6 +1,7 @@
 //! The scenario of a step or an answer: a text, the switches that are set in it, and the faults that replace those of the text.
 
 use super::LessonError;
+use super::former_relay_names::FormerRelayNames;
 use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::change::edits::switches::{self, Switch};
@@ -48,11 +49,17 @@ impl LessonDesign {
             Some(_) => self.read(&without_faults(&self.base), spent)?,
             None => self.read(&self.base, spent)?,
         };
+        let mut relays = FormerRelayNames::default();
         for setting in &self.settings {
-            loaded = self.read(&setting.applied(&loaded, spent)?, spent)?;
+            let switched = self.read(&setting.applied(&loaded, spent)?, spent)?;
+            relays.note(&loaded.text, &switched.text);
+            loaded = switched;
         }
         match &self.faults {
-            Some(lines) => self.read(&with_fault_lines(&loaded.text, lines), spent),
+            Some(lines) => {
+                let lines = Vec::from_iter(lines.iter().map(|line| relays.in_fault(line)));
+                self.read(&with_fault_lines(&loaded.text, &lines), spent)
+            }
             None => Ok(loaded),
         }
     }

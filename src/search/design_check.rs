@@ -276,6 +276,12 @@ impl DesignCheck {
         self
     }
 
+    /// Tries other faults only at the first visit of each place.
+    pub(crate) fn with_faults_tried_once(mut self) -> DesignCheck {
+        self.subject.tries_faults_once = true;
+        self
+    }
+
     /// Also tries each crash and pause of the text, with its own duration, at the other crash points of its service.
     pub(crate) fn with_moved_faults(mut self) -> DesignCheck {
         let faults = self.subject.options.extra_run.clone().unwrap_or_default();

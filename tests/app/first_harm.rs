@@ -183,19 +183,15 @@ fn an_offer_comes_before_any_count_and_apply_and_undo_need_no_new_sweep() {
 
 #[test]
 #[ignore = "slow: make test-all"]
-fn an_offer_that_fails_at_a_later_visit_says_so_in_its_place() {
+fn an_offer_that_fails_at_a_later_visit_leaves_the_list() {
     let mut model = with_first_offer(&format!("{JOBS}{NINTH_ONCE}"));
     let early = cards(&model).remove(0);
-    assert_eq!((&*early.name, early.has_failed), ("Acknowledge last", false));
+    assert_eq!(early.name, "Acknowledge last");
 
     assert_ends_as_the_command_line(&mut model);
-    let failed = cards(&model).remove(0);
-    assert_eq!((failed.name, failed.has_failed), (early.name, true));
-    assert_eq!(failed.summary.outcome, "failed the rest of the check");
-
-    let text = model.session.text.clone();
-    update(&mut model, ResultMessage::TakeChange(0));
-    assert_eq!(model.session.text, text);
+    assert!(cards(&model).iter().all(|card| card.name != early.name));
+    let remark = view(&model).changes.remark.clone();
+    assert!(!cards(&model).is_empty() || remark.contains("Tried: "), "{remark}");
 }
 
 #[test]

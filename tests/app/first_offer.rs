@@ -105,7 +105,7 @@ fn later_offers_join_below_the_first_and_name_all_that_is_left() {
     wait_for_all_offers(&mut model);
 
     let list = changes(&model).list;
-    assert_eq!((&list[0].name, list[0].has_failed), (&first.name, false));
+    assert_eq!(list[0].name, first.name);
     assert!(
         list[0]
             .progress

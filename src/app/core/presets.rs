@@ -178,6 +178,12 @@ pub fn origin(text: &str) -> &str {
     if self::text(id).is_some_and(resembles) { id } else { "" }
 }
 
+/// True for a text that was made from no preset, or has been built on: each addition brings a promise, and no repair does.
+pub fn is_own_system(text: &str) -> bool {
+    let promises = |text: &str| text.lines().filter(|line| line.starts_with("promise ")).count();
+    self::text(origin(text)).is_none_or(|preset| promises(text) > promises(preset))
+}
+
 /// True unless the text is the preset with this id. Fault lines are ignored, since moving a marker changes them.
 pub fn is_edited(text: &str, id: &str) -> bool {
     self::text(id).is_none_or(|original| !same_design(text, original))

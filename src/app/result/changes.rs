@@ -19,7 +19,7 @@ pub const DIALOG: Overlay = Overlay::Dialog("changes");
 pub struct ChangesState {
     text: Option<Rc<str>>,
     search: Option<Sliced<EarlySearch>>,
-    /// The offers so far. Later ones are only appended.
+    /// The offers so far. Later ones are appended.
     settled: Vec<ListedOffer>,
     found: Option<Rc<FoundChanges>>,
 }
@@ -35,7 +35,7 @@ impl FoundChanges {
     fn of(search: &EarlySearch) -> FoundChanges {
         let remark = |language| Some((language, search.remark(language)?));
         FoundChanges {
-            offers: search.offers().iter().filter_map(applicable).collect(),
+            offers: search.offers().iter().map(as_known).collect(),
             remarks: Language::ALL.into_iter().filter_map(remark).collect(),
         }
     }
@@ -78,8 +78,6 @@ pub struct ChangeView {
     pub costs: Vec<String>,
     pub difference: Rc<[DiffLine]>,
     pub button: &'static str,
-    /// It was listed early, and has failed the rest of its check.
-    pub has_failed: bool,
     /// It stands under "More": it changes several services and weakens a promise, and the list begins with a plainer offer.
     pub is_folded: bool,
 }
@@ -102,7 +100,7 @@ impl ChangesState {
     }
 
     pub(super) fn offer_to_take(&self, index: usize, session: &Session) -> Option<Rc<Offer>> {
-        applicable(self.offers(session).get(index)?)
+        self.offers(session).get(index).map(as_known)
     }
 
     pub(super) fn is_of(&self, session: &Session) -> bool {
@@ -168,10 +166,6 @@ impl ChangesState {
     }
 }
 
-fn applicable(listed: &ListedOffer) -> Option<Rc<Offer>> {
-    (listed.state != OfferState::Failed).then(|| as_known(listed))
-}
-
 fn as_known(listed: &ListedOffer) -> Rc<Offer> {
     match listed.state {
         OfferState::Checked => listed.offer.clone(),
@@ -186,12 +180,6 @@ fn summary(listed: &ListedOffer, language: Language) -> DesignSummary {
         OfferState::Checked => return whole,
         OfferState::Checking => texts::change_is_checking(language),
         OfferState::TooLarge => texts::change_is_too_large(language),
-        OfferState::Failed => {
-            return DesignSummary {
-                tone: OutcomeTone::Fails,
-                ..DesignSummary::saying(texts::change_has_failed(language))
-            };
-        }
     };
     let known = match whole.tone {
         OutcomeTone::Fails | OutcomeTone::Repeats => DesignSummary {
@@ -211,7 +199,7 @@ fn changes(offers: &[ListedOffer], language: Language) -> Vec<ChangeView> {
     let mut list: Vec<ChangeView> = Vec::new();
     for listed in offers {
         let mut view = change(listed, language);
-        view.is_folded = listed.offer.is_bundle() && list.iter().any(|earlier| !earlier.has_failed);
+        view.is_folded = listed.offer.is_bundle() && !list.is_empty();
         if list.iter().any(|earlier| earlier.only_way == view.only_way) {
             view.only_way.clear();
         }
@@ -226,7 +214,6 @@ fn change(listed: &ListedOffer, language: Language) -> ChangeView {
         kind: offer.kind,
         name: offer.heading(language),
         summary: summary(listed, language),
-        has_failed: listed.state == OfferState::Failed,
         counts: match listed.state {
             OfferState::Checked => texts::change_counts(language, &offer.counts(language)),
             _ => String::new(),

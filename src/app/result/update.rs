@@ -6,6 +6,7 @@ use super::design::{DesignState, is_broken};
 use super::doubt_run::DoubtRun;
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::line_difference::lines_missing_in;
+use crate::app::core::presets::is_own_system;
 use crate::app::core::session::{Session, Tab};
 use crate::app::core::values::LineMark;
 use crate::base::texts;
@@ -109,7 +110,7 @@ impl ResultState {
         let (text, scenario) = (&session.loaded.text, session.loaded.current_scenario());
         match self.has_doubt_to_fix(session) {
             true => EarlySearch::for_doubts(text, &scenario, &session.checks),
-            false => EarlySearch::new(text, &scenario, &session.checks),
+            false => EarlySearch::new(text, &scenario, &session.checks, is_own_system(text)),
         }
     }
 

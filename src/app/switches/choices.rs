@@ -4,7 +4,7 @@ use crate::app::core::design_text::same_design;
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::slices::SLICE;
 use crate::base::value::Name;
-use crate::change::edits::switches::{self, RelayNames, Switch};
+use crate::change::edits::switches::{self, Switch};
 use crate::judge::load;
 use crate::model::program::{Fault, FindingKind, Scenario};
 use crate::search::{CheckStage, CrashSweep, DesignResult, KeptChecks, StagedCheck, kept_in_sweeps};
@@ -29,8 +29,8 @@ impl SwitchInText {
         })
     }
 
-    pub(crate) fn apply(&self, choice: &str, names: RelayNames) -> Option<String> {
-        self.switch.apply_with(&self.text, &self.scenario, choice, names)
+    pub(crate) fn apply(&self, choice: &str) -> Option<String> {
+        self.switch.apply(&self.text, &self.scenario, choice)
     }
 }
 
@@ -100,7 +100,7 @@ impl Choices {
             self.found = SwitchInText::find(&self.text, &self.switch.key()).map(Rc::new);
         }
         let choice = self.switch.choices().get(self.outcomes.len())?;
-        let text = self.found.as_ref()?.apply(choice.name(), RelayNames::AfterService)?;
+        let text = self.found.as_ref()?.apply(choice.name())?;
         let scenario = Rc::new(load::read(&text).ok()?);
         Some(checks.of(&text, &scenario, &scenario.bare_faults()))
     }

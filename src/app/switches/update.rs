@@ -6,7 +6,6 @@ use super::state::SwitchesState;
 use crate::app::core::command::Command;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::session::{NoticeKind, Session};
-use crate::change::edits::switches::RelayNames;
 use crate::judge::load;
 use std::rc::Rc;
 
@@ -85,13 +84,7 @@ fn open_design(state: &mut SwitchesState, key: Option<String>, session: &Session
 }
 
 fn take(state: &SwitchesState, choice: &str, session: &Session) -> Option<Command> {
-    // A lesson compares the text with one that it has switched itself.
-    let names = if session.has_menus() {
-        RelayNames::AfterService
-    } else {
-        RelayNames::Numbered
-    };
-    let text = SwitchInText::find(&session.text, state.open.as_ref()?)?.apply(choice, names)?;
+    let text = SwitchInText::find(&session.text, state.open.as_ref()?)?.apply(choice)?;
     Some(Command::Edit(text.into()))
 }
 

@@ -8,8 +8,9 @@
 //! If 2 or 3 shows something that the first visits did not, 1 begins again with that knowledge. So the list ends with the offers of an
 //! [`OfferSearch`] that knew all from the start.
 //!
-//! All this is done twice. The first round seeks one offer for the failure on show, and sweeps only the edits that end it. The second
-//! is for the whole design; its offers join the list below.
+//! All this is done twice. The first round tries the textbook form of a user's own system, and then seeks one offer for the failure on
+//! show, sweeping only the edits that end it. The second is for the whole design, unless the textbook form has mended that; its offers
+//! join the list below.
 
 mod offer_list;
 
@@ -56,9 +57,15 @@ enum EarlyStage {
 }
 
 impl EarlySearch {
-    pub fn new(text: &Rc<str>, scenario: &Rc<Scenario>, kept: &KeptChecks) -> EarlySearch {
+    /// A story is mended step by step. A system of the user's own begins with its textbook form.
+    pub fn new(text: &Rc<str>, scenario: &Rc<Scenario>, kept: &KeptChecks, is_own: bool) -> EarlySearch {
         let sweeper = Sweeper::sharing(kept, CheckStage::FirstVisits, text, scenario);
-        EarlySearch::with_sweeper(text, scenario, sweeper, SearchScope::ShownFailure)
+        let scope = if is_own {
+            SearchScope::OwnSystem
+        } else {
+            SearchScope::ShownFailure
+        };
+        EarlySearch::with_sweeper(text, scenario, sweeper, scope)
     }
 
     /// For a design with a doubt. Only a whole check shows that it is gone, so no offer is listed early.
@@ -80,7 +87,7 @@ impl EarlySearch {
         }
     }
 
-    /// The offers so far. Each keeps its position, also if it fails later.
+    /// The offers so far. One that fails the rest of its check leaves the list.
     pub fn offers(&self) -> Vec<ListedOffer> {
         self.list.offers()
     }
@@ -89,14 +96,18 @@ impl EarlySearch {
     pub fn examined(&self, language: Language) -> Option<String> {
         match &self.stage {
             EarlyStage::Searching | EarlyStage::TryingLikelyOffer(_) => self.search.examined(language),
-            EarlyStage::SweepingOriginal(..) => self.list.name(0, language),
+            EarlyStage::SweepingOriginal(..) => self.list.first_name(language),
             EarlyStage::Confirming { index, .. } => self.list.name(*index, language),
             EarlyStage::Over => None,
         }
     }
 
     pub fn remark(&self, language: Language) -> Option<String> {
-        self.search.remark(language)
+        let without_offers = self
+            .list
+            .is_empty()
+            .then(|| self.search.remark_without_offers(language));
+        without_offers.flatten().or_else(|| self.search.remark(language))
     }
 
     /// Continues for about this much work. Returns true at the end.
@@ -107,11 +118,16 @@ impl EarlySearch {
             let ended = std::mem::replace(&mut self.stage, EarlyStage::Over);
             self.stage = self.stage_after(ended);
         }
-        if matches!(self.stage, EarlyStage::Over) && self.scope == SearchScope::ShownFailure {
+        if matches!(self.stage, EarlyStage::Over) && self.scope != SearchScope::Design && !self.is_mended() {
             self.scope = SearchScope::Design;
             self.stage = self.search_again(self.sweeper.stage);
         }
         matches!(self.stage, EarlyStage::Over)
+    }
+
+    /// True if the textbook form is listed, and a second round could add nothing better.
+    fn is_mended(&self) -> bool {
+        self.search.has_mended_all() && !self.list.is_empty()
     }
 
     fn try_likely_offer(&mut self) -> Option<Confirmation> {
@@ -163,7 +179,7 @@ impl EarlySearch {
 
     fn after_search(&mut self) -> EarlyStage {
         let is_first_round_empty =
-            self.scope == SearchScope::ShownFailure && self.list.is_empty() && self.search.halt().is_none();
+            self.scope != SearchScope::Design && self.list.is_empty() && self.search.halt().is_none();
         match self.search.whole().cloned() {
             None => EarlyStage::Over,
             // The second round may find an offer before the user's text is swept.

@@ -76,6 +76,7 @@ pub struct Offer {
     /// Of a partial fix, and of a choice that leaves other failures.
     pub(super) partial_result: Option<PartialResult>,
     pub(super) services: EditedServices,
+    pub(super) is_textbook_form: bool,
     pub(super) choice: Option<AcceptedFailure>,
     /// It ends the failure that the run of the text shows, if that has one.
     pub(super) answers_shown_failure: bool,
@@ -189,6 +190,9 @@ impl Offer {
     pub(crate) fn heading(&self, language: Language) -> String {
         if self.sibling.is_some() || self.setting.is_some() {
             return self.name(language);
+        }
+        if self.is_textbook_form && self.services.are_several() {
+            return texts::offer_whole_design(language, &self.name(language));
         }
         if let Some(choice) = self.choice.as_ref().filter(|choice| choice.explains_edits()) {
             return capitalised(&choice.phrase(language));

@@ -3,7 +3,10 @@
 pub(super) mod consumer;
 pub(super) mod editable;
 pub(super) mod facts;
+pub(super) mod handler;
 pub(super) mod message_ids;
+pub(super) mod outbox;
 pub(super) mod passes;
+pub(super) mod relay;
 pub(super) mod requests;
 pub(super) mod words;

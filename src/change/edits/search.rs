@@ -216,11 +216,15 @@ impl OfferSearch {
         (!Rc::ptr_eq(self.whole()?, &findings.original)).then_some(findings)
     }
 
-    /// The design that will be the first offer, unless its thorough check finds something. `None` for a small text, whose check is quick.
+    /// The design that will be the first offer, unless its thorough check finds something. `None` for a small change of a small text,
+    /// whose check is quick.
     pub(super) fn likely_first_offer(&self) -> Option<CopyOffer> {
         let is_large = self.copies.as_ref()?.is_large;
-        let findings = self.findings.as_ref().filter(|_| is_large)?;
+        let findings = self.findings.as_ref()?;
         let (slot, design) = findings.likely_first_offer()?;
+        if !is_large && !design.proposal().is_textbook_form {
+            return None;
+        }
         Some(CopyOffer {
             offer: findings.likely_offer(slot, design),
             slot,
@@ -244,6 +248,11 @@ impl OfferSearch {
             offer: offer.clone(),
             ..found.clone()
         })
+    }
+
+    /// True if its textbook form leaves nothing that another edit could mend.
+    pub(super) fn has_mended_all(&self) -> bool {
+        self.findings.as_ref().is_some_and(|findings| findings.is_mended)
     }
 
     /// Set if it has ended because it knows only the first visits of the user's text.
@@ -285,7 +294,22 @@ impl OfferSearch {
             Some(findings) if self.halt.is_none() => final_remark(findings, self.ended, self.is_cut)?,
             _ => OfferRemark::incomplete(self.ended),
         };
-        Some(remark.sentence(language))
+        let tried = self.findings.as_ref().map_or(&[][..], |findings| &findings.tried_edits);
+        Some(match remark {
+            OfferRemark::Incomplete { .. } if self.offers().is_empty() && !tried.is_empty() => {
+                format!("{} {}", remark.sentence(language), remark::tried(tried, language))
+            }
+            _ => remark.sentence(language),
+        })
+    }
+
+    /// The remark for a list in which no offer has passed its check.
+    pub(super) fn remark_without_offers(&self, language: Language) -> Option<String> {
+        let findings = self
+            .findings
+            .as_ref()
+            .filter(|_| self.is_over() && !self.offers().is_empty())?;
+        Some(OfferRemark::NothingQualifies(findings.tried_edits.clone()).sentence(language))
     }
 
     fn is_over(&self) -> bool {

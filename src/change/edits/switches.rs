@@ -20,11 +20,8 @@ mod guard;
 mod inbox;
 mod locks;
 mod mark;
-mod new_relay;
 mod outbox;
 mod record;
-mod relay;
-mod removal;
 mod site;
 mod sites;
 mod version;
@@ -41,12 +38,10 @@ use version::Version;
 pub(super) use {
     ack::{FIRST, LAST},
     declarations::renewal,
-    inbox::SAME,
+    inbox::{SAME, lacks_inbox, with_inbox, with_inbox_behind_begin},
     locks::WAIT,
     mark::{AFTER, BEFORE},
-    new_relay::in_sql,
-    record::with_set_aside_changed,
-    removal::Removal,
+    record::{is_set_aside, with_set_aside_changed, without_outdated_marks},
     site::ON,
 };
 
@@ -273,24 +268,14 @@ impl Switch {
     }
 
     /// Returns the text with this choice. Its faults follow their steps, and its `expect` line is set aside until the design returns.
-    /// A second relay is named `Relay2`. `None` if the text lacks the switch or the choice.
+    /// `None` if the text lacks the switch or the choice.
     pub fn apply(&self, text: &str, scenario: &Scenario, choice: &str) -> Option<String> {
-        self.apply_with(text, scenario, choice, RelayNames::Numbered)
-    }
-
-    pub(crate) fn apply_with(
-        &self,
-        text: &str,
-        scenario: &Scenario,
-        choice: &str,
-        names: RelayNames,
-    ) -> Option<String> {
         let choice = match (self.kind, choice) {
             (SwitchKind::Ack, "before") => ack::FIRST,
             (SwitchKind::Ack, "after") => ack::LAST,
             _ => choice,
         };
-        with_choice(text, scenario, (&self.key, choice), names)
+        with_choice(text, scenario, (&self.key, choice))
     }
 
     /// The name of the service, outside party or broker.
@@ -299,30 +284,11 @@ impl Switch {
     }
 }
 
-/// The name of a new relay, if `Relay` is taken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum RelayNames {
-    /// `Relay2`. Lessons and programs name it so in their faults.
-    Numbered,
-    /// `BillingRelay`.
-    AfterService,
-}
-
 /// As [`Switch::apply`], for the switch with this key.
-pub(super) fn with_choice(
-    text: &str,
-    scenario: &Scenario,
-    (key, choice): (&str, &str),
-    names: RelayNames,
-) -> Option<String> {
-    let mut changed = Version::new(text, scenario).with_choice(key, choice)?;
+pub(super) fn with_choice(text: &str, scenario: &Scenario, (key, choice): (&str, &str)) -> Option<String> {
+    let changed = Version::new(text, scenario).with_choice(key, choice)?;
     if *changed.text == *text {
         return Some(text.to_owned());
-    }
-    if names == RelayNames::Numbered
-        && let Some(numbered) = new_relay::with_numbered_relay(&Editable::new(text, scenario), &changed.text)
-    {
-        changed = Version::read(&numbered)?;
     }
     let placed = fault_places::after_switch(scenario, &changed.text, &changed.scenario);
     let result = stated_results::after_edit(text, &placed);

@@ -15,6 +15,7 @@ mod dead_letters;
 mod declarations;
 mod errors;
 mod guards;
+mod idempotency_keys;
 mod inbox;
 mod loops;
 mod messages;
@@ -22,7 +23,9 @@ mod promises;
 mod recovery;
 mod row;
 mod sequence;
+mod statuses;
 mod switched;
+mod textbook;
 mod transactions;
 mod unique_index;
 
@@ -40,11 +43,14 @@ const MISSING: &[FindingKind] = &[Lost, Stuck, WrongValue];
 const GIVEN_UP: &[FindingKind] = &[Lost, Stuck, DeadLettered];
 
 /// Edits that an offer can name, in its order.
-pub static EDITS: [Edit; 42] = [
+pub static EDITS: [Edit; 44] = [
     Edit::new("outbox", switched::outbox)
         .against(&[Phantom, Lost, Stuck, WrongValue])
-        .with_traits(&[AddsRelay, MayRepeat]),
-    Edit::new("inbox", switched::inbox).against(REPEATED),
+        .with_traits(&[AddsRelay, MayRepeat])
+        .in_textbook_form(textbook::outboxes),
+    Edit::new("inbox", switched::inbox)
+        .against(REPEATED)
+        .in_textbook_form(textbook::inboxes),
     Edit::new("inbox-key", inbox::key_by_consumer)
         .against(MISSING)
         .with_vetoes(&["lock-row-per-consumer"]),
@@ -81,11 +87,12 @@ pub static EDITS: [Edit; 42] = [
         .against(GIVEN_UP)
         .with_traits(&[Absorbs, MayRepeat]),
     Edit::new("delete-processed", declarations::delete_processed).against(&[Growth]),
-    Edit::new("stable-key", declarations::stable_key).against(REPEATED),
-    Edit::new("idempotency-key", declarations::idempotency_key)
+    Edit::new("stable-key", idempotency_keys::stable_key).against(REPEATED),
+    Edit::new("idempotency-key", idempotency_keys::idempotency_key)
         .against(&[Duplicate])
         .in_role(EditRole::Assumption)
-        .with_traits(&[Absorbs, GivesKey]),
+        .with_traits(&[Absorbs, GivesKey])
+        .in_textbook_form(textbook::keys),
     Edit::new("deduplication", declarations::deduplication)
         .against(&[Duplicate])
         .in_role(EditRole::Assumption)
@@ -165,6 +172,13 @@ pub static EDITS: [Edit; 42] = [
     Edit::new("release-periodically", recovery::release_periodically)
         .against(&[Lost, Stuck, Blocked])
         .with_traits(&[MayRepeat]),
+    Edit::new("forward-status", statuses::forward_status)
+        .against(&[Lost, Stuck, WrongValue, OutOfOrder, Phantom])
+        .with_traits(&[GuardsWrite])
+        .in_textbook_form(statuses::forward_statuses),
+    Edit::new("reject-poison", dead_letters::reject_poison)
+        .against(&[Blocked])
+        .with_traits(&[Blunt]),
 ];
 
 /// `None` for the name of a choice or of a changed number.

@@ -143,6 +143,8 @@ pub(super) struct CheckedDesign {
     pub seeks_breach: bool,
     /// Other faults, timings and items are tried at a sample of the places.
     pub samples_variants: bool,
+    /// Other faults are tried only at the first visit of each place.
+    pub tries_faults_once: bool,
 }
 
 impl CheckedDesign {
@@ -154,6 +156,7 @@ impl CheckedDesign {
             timings: None,
             seeks_breach: false,
             samples_variants: false,
+            tries_faults_once: false,
         }
     }
 
@@ -273,7 +276,9 @@ impl CheckedDesign {
             variant,
             Variant::Timing(..) | Variant::SecondItem(..) | Variant::Fault { .. }
         );
-        if self.samples_variants && may_be_sampled {
+        if self.tries_faults_once && matches!(variant, Variant::Fault { .. }) {
+            options.sampling = Some(Sampling::FirstVisits);
+        } else if self.samples_variants && may_be_sampled {
             options.sampling = Some(Sampling::Rounds);
         }
         // A second item may double the run.

@@ -1,4 +1,4 @@
-//! *Fix it* leads a built system to green. `REPAIRED=100` tries more systems, `REPAIRED_SEED` names the first.
+//! *Fix it* leads a built system to green, also after it was repaired and built on. `REPAIRED=100` tries more systems, `REPAIRED_SEED` names the first.
 
 use super::*;
 use crate::cards::{assert_no_flaws, is_whole_on_laptop};
@@ -9,26 +9,32 @@ use crashpoint::app::run_view::design_summary::OutcomeTone;
 use crashpoint::change::edits::OfferKind;
 
 const ADDITIONS_MAX: u64 = 8;
+/// Additions after the first repair.
+const FURTHER_MAX: u64 = 3;
 const OFFERS_FOR_EACH_ADDITION: usize = 2;
 
 /// Returns the page after some additions to "Build it by clicking", and their number.
 pub fn built(seed: u64) -> (Model, usize) {
     let (mut model, mut random) = (template(0), Random::new(seed));
     let additions = 1 + random.below(ADDITIONS_MAX) as usize;
+    build_on(&mut model, &mut random, additions);
+    (model, additions)
+}
+
+fn build_on(model: &mut Model, random: &mut Random, additions: usize) {
     for _ in 0..additions {
         let mut possible = Vec::new();
-        for part in parts(&mut model) {
-            let numbers = offered(&open_menu(&mut model, &part))
+        for part in parts(model) {
+            let numbers = offered(&open_menu(model, &part))
                 .into_iter()
                 .map(|addition| addition.number);
             possible.extend(numbers.map(|number| (part.clone(), number)));
         }
         let (part, number) = random.choose(&possible).expect("an addition");
-        open_menu(&mut model, part);
-        click(&mut model, MenuMessage::Add(*number));
+        open_menu(model, part);
+        click(model, MenuMessage::Add(*number));
     }
-    click(&mut model, MenuMessage::Close);
-    (model, additions)
+    click(model, MenuMessage::Close);
 }
 
 /// Presses *Fix it*, and waits for the first offer. `None` if there is none.
@@ -66,28 +72,40 @@ fn repaired(model: &mut Model, offers_max: usize) -> Result<Vec<ChangeView>, Str
     Ok(taken)
 }
 
-fn flaw(seed: u64) -> Option<String> {
-    let (mut model, additions) = built(seed);
-    assert_no_flaws(&model);
+/// Repairs the system, and checks what the offers have made of it. Returns their number.
+fn repair_rounds(model: &mut Model, additions: usize) -> Result<usize, String> {
+    assert_no_flaws(model);
     let start = model.session.text.clone();
-    let result = repaired(&mut model, OFFERS_FOR_EACH_ADDITION * additions);
+    let taken = repaired(model, OFFERS_FOR_EACH_ADDITION * additions)?;
     let text = &model.session.text;
     let promises = |text: &str| text.lines().filter(|line| line.starts_with("promise")).count();
     let mut weakened = text.lines().filter(|line| line.starts_with("promise at "));
-    let reason = match result {
-        Err(reason) => reason,
-        Ok(_) if weakened.any(|line| !line.starts_with("promise at least one mail")) => "a weaker promise".to_owned(),
-        Ok(_) if promises(text) != promises(&start) => "another number of promises".to_owned(),
-        Ok(taken) => {
-            let picture = if is_whole_on_laptop(&model) { "whole" } else { "scrolls" };
-            println!(
-                "seed {seed}: {additions} additions, {} offers, {picture} on a laptop",
-                taken.len()
-            );
-            return None;
-        }
-    };
-    Some(format!("REPAIRED=1 REPAIRED_SEED={seed}: {reason}\n{text}"))
+    let mut databases = text.split("\ndatabase ");
+    match () {
+        () if weakened.any(|line| !line.starts_with("promise at least one mail")) => Err("a weaker promise".to_owned()),
+        () if promises(text) != promises(&start) => Err("another number of promises".to_owned()),
+        () if databases.any(|lines| lines.matches("table outbox").count() > 1) => Err("a second outbox".to_owned()),
+        () => Ok(taken.len()),
+    }
+}
+
+fn flaw(seed: u64) -> Option<String> {
+    let (mut model, additions) = built(seed);
+    let result = repair_rounds(&mut model, additions).and_then(|first| {
+        let mut random = Random::new(!seed);
+        let further = 1 + random.below(FURTHER_MAX) as usize;
+        update(&mut model, Command::Show(None));
+        build_on(&mut model, &mut random, further);
+        let second = repair_rounds(&mut model, further)?;
+        let picture = if is_whole_on_laptop(&model) { "whole" } else { "scrolls" };
+        println!("seed {seed}: {additions} + {further} additions, {first} + {second} offers, {picture} on a laptop");
+        Ok(())
+    });
+    let reason = result.err()?;
+    Some(format!(
+        "REPAIRED=1 REPAIRED_SEED={seed}: {reason}\n{}",
+        model.session.text
+    ))
 }
 
 fn assert_all_end_green(seeds: std::ops::Range<u64>) {
@@ -113,20 +131,75 @@ fn built_systems_end_green() {
 }
 
 #[test]
-fn the_shop_with_two_consumers_is_mended_along_the_way_of_its_order() {
+fn the_shop_with_two_consumers_is_mended_at_once_up_to_its_mail() {
     let mut model = shop_with_two_consumers();
-    let taken = repaired(&mut model, 4).expect("green");
-    assert!(taken[0].progress.starts_with("Mends Shop."), "{taken:?}");
-    assert!(
-        taken[1].progress.starts_with("Mends Warehouse. Billing can still"),
-        "{taken:?}"
+    let taken = repaired(&mut model, 2).expect("green");
+    assert_eq!(taken[0].name, "For the whole design: outbox + inbox");
+    assert_eq!(
+        taken[0].progress,
+        "BillingRelay can still send a mail twice. Everything else is mended."
     );
-    assert_eq!(taken.last().map(|offer| offer.kind), Some(OfferKind::Choice));
-    assert_has_lines(&model, "service BillingRelay on");
+    assert_eq!(taken[1].kind, OfferKind::Choice);
 }
 
 #[test]
-fn the_menu_names_a_second_relay_after_its_service() {
+fn the_step_for_the_failure_on_show_stands_below_the_whole_repair() {
+    let mut model = shop_with_two_consumers();
+    click(&mut model, MenuMessage::Open("service:Warehouse".to_owned()));
+    click(&mut model, MenuMessage::Crash);
+    first_offer(&mut model);
+    finish(&mut model);
+    let names = Vec::from_iter(view(&model).changes.list.iter().map(|offer| offer.name.clone()));
+    assert_eq!(
+        names,
+        ["For the whole design: outbox + inbox", "Add an inbox to Warehouse"]
+    );
+}
+
+#[test]
+fn a_route_and_an_outbox_go_with_their_last_request() {
+    let mut model = template(0);
+    let queue = add(&mut model, "service:Shop", "event");
+    set_switch(&mut model, "Shop", "outbox", "on");
+    let one_route = model.session.text.clone();
+    let mailer = add(&mut model, "service:Shop", "mail");
+    open_menu(&mut model, "service:Shop");
+    update(&mut model, SwitchesMessage::Toggle("outbox:Shop.2".to_owned()));
+    update(&mut model, SwitchesMessage::Take("on".to_owned()));
+    update(&mut model, Command::EditDone);
+    assert_has_lines(&model, "if row.target = 'mailer'");
+
+    let code = |text: &str| {
+        Vec::from_iter(
+            text.lines()
+                .filter_map(|line| line.split("--").next())
+                .map(str::trim_end)
+                .filter(|line| !line.is_empty())
+                .map(str::to_owned),
+        )
+    };
+    assert_eq!(remove(&mut model, &mailer), "");
+    assert_eq!(code(&model.session.text), code(&one_route));
+    assert_eq!(remove(&mut model, &queue), "");
+    let rest = code(&model.session.text).join("\n");
+    assert!(!rest.contains("outbox") && !rest.contains("Relay"), "{rest}");
+}
+
+#[test]
+fn an_outbox_of_an_earlier_release_goes_with_its_mail_or_its_service() {
+    let text = include_str!("../../fixtures/offers/textbook/orphan-relay.crash");
+    for part in ["outside:mailer", "service:Accounting"] {
+        let mut model = open_at("");
+        update(&mut model, Command::Edit(text.into()));
+        assert_eq!(remove(&mut model, part), "");
+        let rest = &model.session.text;
+        assert!(!rest.contains("AccountingRelay"), "{rest}");
+        assert_eq!(rest.matches("table outbox").count(), 4, "{rest}");
+    }
+}
+
+#[test]
+fn the_menu_names_a_relay_after_its_service() {
     let mut model = shop_with_two_consumers();
     for service in ["Shop", "Billing"] {
         open_menu(&mut model, &format!("service:{service}"));
@@ -134,7 +207,7 @@ fn the_menu_names_a_second_relay_after_its_service() {
         update(&mut model, SwitchesMessage::Take("on".to_owned()));
         update(&mut model, Command::EditDone);
     }
-    assert_has_lines(&model, "service Relay on shop");
+    assert_has_lines(&model, "service ShopRelay on shop");
     assert_has_lines(&model, "service BillingRelay on");
 }
 

@@ -5,6 +5,7 @@ mod costs;
 mod cures;
 mod doubted;
 mod harms;
+mod keys;
 mod kinds;
 mod patches;
 mod poison_messages;
@@ -14,6 +15,7 @@ mod respellings;
 mod service_calls;
 mod services;
 mod start_releases;
+mod textbook;
 mod vetoes;
 
 use crate::support;
@@ -45,6 +47,10 @@ fn first(text: &str) -> Offer {
 
 fn with_edit(text: &str, edit: &str) -> Option<Offer> {
     offers(text).into_iter().find(|offer| offer.edits.contains(&edit))
+}
+
+fn textbook_input(name: &str) -> String {
+    fixture(&format!("../offers/textbook/{name}"))
 }
 
 fn offers_for(name: &str) -> Vec<Offer> {

@@ -61,6 +61,24 @@ fn a_product_that_counts_no_deliveries_gets_no_limit() {
 }
 
 #[test]
+fn with_a_classic_queue_the_receiver_rejects_it() {
+    let usual = textbook_input("poison-on-rabbitmq");
+    for text in [
+        replaced(&usual, INSERT, &format!("    if m.n = 0 fail\n{INSERT}")),
+        replaced(
+            &usual,
+            INSERT,
+            &format!("    if m.n = 0\n      nack m\n      done\n{INSERT}"),
+        ),
+        usual,
+    ] {
+        let offer = first(&text);
+        assert_eq!(named(&offer), "repair reject-poison", "{text}");
+        assert!(offer.text.contains("queue jobs dead jobs_dead") && offer.text.contains("nack m dead"));
+    }
+}
+
+#[test]
 fn a_copy_that_fails_as_a_duplicate_gets_an_inbox_instead() {
     let copies = "at 0s times 2 every 100ms publish jobs (id = 1, n = 4)";
     let text = poisoned("at 0s publish jobs (id = 1, n = 0)", copies)

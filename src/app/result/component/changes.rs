@@ -40,7 +40,7 @@ fn change(language: Language, index: usize, change: &ChangeView, send: &Callback
             <p class="change-only-way" hidden={change.only_way.is_empty()}>{ &change.only_way }</p>
             <p class="change-progress" hidden={change.progress.is_empty()}>{ &change.progress }</p>
             <ul class="change-warnings" hidden={change.warnings.is_empty()}>{ items(&change.warnings) }</ul>
-            <button type="button" class="offer change-take" autofocus={index == 0} disabled={change.has_failed} aria-describedby={id}
+            <button type="button" class="offer change-take" autofocus={index == 0} aria-describedby={id}
                 onclick={sends(send, ResultMessage::TakeChange(index))}>{ change.button }</button>
             <div class="change-folds">
                 <details hidden={change.difference.is_empty()}>

@@ -178,12 +178,7 @@ fn another_instance(editable: &Editable<'_>, service: &Service) -> Option<Draft>
     let key = format!("{}:{}", SwitchKind::Instances.name(), service.name);
     let count = (service.instances + 1).to_string();
     Some(Draft {
-        text: switches::with_choice(
-            editable.text,
-            editable.scenario,
-            (&key, &count),
-            switches::RelayNames::AfterService,
-        )?,
+        text: switches::with_choice(editable.text, editable.scenario, (&key, &count))?,
         new_part: None,
         replaces_promise: false,
     })

@@ -7,7 +7,7 @@ use super::promises::{head, promises};
 use crate::base::fact::INITIAL;
 use crate::base::value::Name;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::switches::in_sql;
+use crate::change::edits::writing::blocks::in_sql;
 use crate::change::suggest::{Pairing, pairings};
 use crate::judge::verdict::item_key::cause_columns;
 use crate::judge::verdict::singular;

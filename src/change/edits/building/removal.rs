@@ -8,6 +8,7 @@ mod extent;
 mod remainder;
 mod service_code;
 mod statements;
+mod stored_requests;
 
 use super::consumers::promise_of_queue;
 use super::item::Item;
@@ -16,18 +17,26 @@ use super::topics;
 use crate::change::edits::read;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::words::mentions;
-use crate::change::edits::switches::Removal;
+use crate::change::edits::writing::removal::Removal;
 use crate::change::edits::writing::stated_results;
 use crate::language::edit::insert_promise;
 use crate::language::outline::{Block, Outline, Splice, Words};
 use crate::model::program::part::Part;
 use crate::model::program::{Fault, MissingSite, Promise, Relation, Scenario};
 use extent::{Extent, limits_messages};
+use std::rc::Rc;
 
 pub(crate) use extent::Obstacle;
 
 /// Returns the text without a service, table, queue or outside party.
 pub(crate) fn without(text: &str, scenario: &Scenario, part: Part) -> Result<String, Obstacle> {
+    let (direct, direct_scenario, part) = stored_requests::sent_directly_for(text, scenario, part);
+    let (rest, remaining) = cut(&direct, &direct_scenario, part)?;
+    let rest = without_lost_faults(&rest, scenario, &remaining);
+    Ok(stated_results::after_edit(text, &without_new_gaps(text, &rest)))
+}
+
+fn cut(text: &str, scenario: &Scenario, part: Part) -> Result<(String, Rc<Scenario>), Obstacle> {
     let editable = Editable::new(text, scenario);
     let extent = Extent::of(&editable, part)?;
 
@@ -46,8 +55,7 @@ pub(crate) fn without(text: &str, scenario: &Scenario, part: Part) -> Result<Str
     let remaining = read(&rest).ok_or_else(own_name)?;
     comparison::check(scenario, &extent, &remaining)?;
     check_promises(&editable, &extent, &rest, &remaining)?;
-    let rest = without_lost_faults(&rest, scenario, &remaining);
-    Ok(stated_results::after_edit(text, &without_new_gaps(text, &rest)))
+    Ok((rest, remaining))
 }
 
 fn cut_declarations(editable: &Editable<'_>, extent: &Extent<'_>, removal: &mut Removal<'_>) {

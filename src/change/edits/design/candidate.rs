@@ -7,6 +7,7 @@ use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS}
 use crate::base::sorting::Inserting;
 use crate::base::value::Name;
 use crate::change::edits::read;
+use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::shares_transaction;
 use crate::change::edits::table::{EDITS, Edit, EditRole, EditTrait};
 use crate::engine::simulation::trace::Ended;
@@ -50,6 +51,8 @@ pub(crate) struct Proposal {
     pub size: usize,
     /// The changed number, for a proposal that changes a setting instead of applying named edits.
     pub setting: Option<ChangedSetting>,
+    /// It is the textbook form, and is tried before all other texts.
+    pub is_textbook_form: bool,
 }
 
 /// A valid proposal whose faults strike.
@@ -96,7 +99,22 @@ impl Proposal {
             earlier_texts: [&*self.earlier_texts, &[self.text.as_str().into()]].concat(),
             text,
             setting: None,
+            is_textbook_form: false,
         }
+    }
+
+    /// The textbook form of the original. `None` if it has that form.
+    pub fn textbook_form(original: &Candidate) -> Option<Proposal> {
+        let mut proposal = original.proposal.clone();
+        for (index, edit) in EDITS.iter().enumerate() {
+            let Some(everywhere) = edit.everywhere else { continue };
+            let text = everywhere(&Editable::new(&proposal.text, &*read(&proposal.text)?));
+            if text != proposal.text {
+                proposal = proposal.edited(original, index, text);
+            }
+        }
+        proposal.is_textbook_form = true;
+        (!proposal.edits.is_empty()).then_some(proposal)
     }
 
     /// The names of its edits, each once, in the order of the table.
@@ -159,6 +177,7 @@ impl Candidate {
             earlier_texts: Vec::new(),
             size: 0,
             setting: None,
+            is_textbook_form: false,
         };
         let trace = simulation::run(&scenario.program, &[], events_max);
         Candidate::new(proposal, OwnRun::of(text.to_owned(), scenario), &trace, events_max)

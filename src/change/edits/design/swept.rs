@@ -141,6 +141,9 @@ impl Swept {
     pub fn is_no_known_cure(&self, original: &Swept) -> bool {
         let (proposal, kinds) = (self.proposal(), original.kinds_to_cure());
         let is_cure = |edit: &usize| EDITS[*edit].cures.iter().any(|kind| kinds.contains(kind));
+        if proposal.is_textbook_form {
+            return !proposal.edits.iter().any(is_cure);
+        }
         proposal.setting.is_some() || proposal.edits.first().is_some_and(|first| !is_cure(first))
     }
 

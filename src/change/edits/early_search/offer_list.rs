@@ -1,4 +1,5 @@
-//! The offers that the page lists, each with the state of its check. An entry never moves, since the user may be about to click it.
+//! The offers that the page lists, each with the state of its check. An entry moves only if one above it fails, since the user may
+//! be about to click it.
 
 use crate::base::texts::Language;
 use crate::change::edits::design::swept::Swept;
@@ -14,7 +15,6 @@ pub(crate) enum OfferState {
     Checked,
     /// The user's text has too many crash points for the rest of the check.
     TooLarge,
-    Failed,
 }
 
 #[derive(Clone, Debug)]
@@ -45,6 +45,8 @@ enum EntryCheck {
     /// Another design lacks only the count of the user's text.
     AwaitsCount,
     Ended(OfferState),
+    /// It is no longer listed.
+    Failed,
 }
 
 impl OfferList {
@@ -56,11 +58,21 @@ impl OfferList {
                 _ => OfferState::Checking,
             },
         };
-        self.entries.iter().map(listed).collect()
+        self.listed().map(listed).collect()
+    }
+
+    fn listed(&self) -> impl Iterator<Item = &OfferEntry> {
+        self.entries
+            .iter()
+            .filter(|entry| !matches!(entry.check, EntryCheck::Failed))
     }
 
     pub fn is_empty(&self) -> bool {
-        self.entries.is_empty()
+        self.listed().next().is_none()
+    }
+
+    pub fn first_name(&self, language: Language) -> Option<String> {
+        Some(self.listed().next()?.offer.name(language))
     }
 
     pub fn name(&self, index: usize, language: Language) -> Option<String> {
@@ -95,36 +107,35 @@ impl OfferList {
     /// Returns the first offer that needs a sweep, and ends the checks of those before it. `count` is that of the user's text.
     pub fn next_to_confirm(&mut self, count: PointCount) -> Option<(usize, CopyOffer)> {
         for (index, entry) in self.entries.iter_mut().enumerate() {
-            let state = match &entry.check {
+            entry.check = match &entry.check {
                 EntryCheck::AwaitsConfirmation(found) => return Some((index, CopyOffer::clone(found))),
-                EntryCheck::AwaitsSearch(_) | EntryCheck::AwaitsPosition => OfferState::Failed,
+                EntryCheck::AwaitsSearch(_) | EntryCheck::AwaitsPosition => EntryCheck::Failed,
                 EntryCheck::AwaitsCount => {
                     Rc::make_mut(&mut entry.offer).before = count;
-                    OfferState::Checked
+                    EntryCheck::Ended(OfferState::Checked)
                 }
-                EntryCheck::Ended(state) => *state,
+                EntryCheck::Ended(_) | EntryCheck::Failed => continue,
             };
-            entry.check = EntryCheck::Ended(state);
         }
         None
     }
 
     pub fn conclude(&mut self, index: usize, result: Confirmed) {
         let entry = &mut self.entries[index];
-        entry.check = EntryCheck::Ended(match result {
+        entry.check = match result {
             Confirmed::Agrees(offer) => {
                 entry.offer = Rc::new(offer);
-                OfferState::Checked
+                EntryCheck::Ended(OfferState::Checked)
             }
-            Confirmed::TooLarge(_) => OfferState::TooLarge,
-            Confirmed::Disagrees => OfferState::Failed,
-        });
+            Confirmed::TooLarge(_) => EntryCheck::Ended(OfferState::TooLarge),
+            Confirmed::Disagrees => EntryCheck::Failed,
+        };
     }
 
     /// Ends all checks that are open.
     pub fn end_as_too_large(&mut self) {
         for entry in &mut self.entries {
-            if !matches!(entry.check, EntryCheck::Ended(_)) {
+            if !matches!(entry.check, EntryCheck::Ended(_) | EntryCheck::Failed) {
                 entry.check = EntryCheck::Ended(OfferState::TooLarge);
             }
         }
@@ -159,7 +170,7 @@ impl OfferEntry {
         }
         match search.offers().iter().find(|offer| offer.text == self.offer.text) {
             Some(offer) => (self.offer, self.check) = (Rc::new(offer.clone()), EntryCheck::AwaitsPosition),
-            None => self.check = EntryCheck::Ended(OfferState::Failed),
+            None => self.check = EntryCheck::Failed,
         }
     }
 }

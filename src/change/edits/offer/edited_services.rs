@@ -1,5 +1,6 @@
 //! The services or outside parties that each edit of an offer changes. Among several, "the consumer" would leave the reader to guess.
 
+use super::service_cure::is_routing_relay;
 use crate::base::texts::{self, Language};
 use crate::change::edits::design::candidate::Proposal;
 use crate::change::edits::table::EditTrait;
@@ -30,7 +31,10 @@ impl EditedServices {
                 false => continue,
             };
             let (before, after) = (declarations(texts[index], kind), declarations(texts[index + 1], kind));
-            for (name, _) in before.iter().filter(|service| !after.contains(service)) {
+            let changed = before.iter().filter(|service| !after.contains(service));
+            for (name, _) in
+                changed.filter(|(name, _)| !edit.has_trait(EditTrait::AddsRelay) || !has_routes(&after, name))
+            {
                 let pair = (edit.name, (*name).to_owned());
                 if !pairs.contains(&pair) {
                     pairs.push(pair);
@@ -68,6 +72,11 @@ impl EditedServices {
         }
     }
 
+    /// True if the headings of its edits would name more services than can be read at a glance.
+    pub fn are_several(&self) -> bool {
+        self.0.len() >= SERVICES_MIN
+    }
+
     /// True if a sentence begins with the name of a service, which must keep its spelling.
     pub fn begins(&self, sentence: &str) -> bool {
         self.0.iter().any(|(_, name)| sentence.split(' ').next() == Some(name))
@@ -77,6 +86,13 @@ impl EditedServices {
         let pairs = self.0.iter().filter(|(name, _)| *name == edit);
         pairs.map(|(_, service)| service.as_str()).collect()
     }
+}
+
+/// A relay that takes a further request changes with the service that makes it.
+fn has_routes(services: &[(&str, &str)], name: &str) -> bool {
+    services
+        .iter()
+        .any(|(own, lines)| *own == name && is_routing_relay(lines))
 }
 
 /// The name and the lines of each declaration of one kind.

@@ -5,6 +5,7 @@ use crate::base::texts::{self, Language};
 use crate::base::value::Name;
 use crate::change::edits::design::candidate::Proposal;
 use crate::change::edits::design::swept::Swept;
+use crate::change::edits::reading::outbox::TARGET;
 use crate::change::edits::reading::words::mentions;
 use crate::judge::describe::is_mailer;
 use crate::judge::verdict::Verdict;
@@ -21,7 +22,14 @@ pub(crate) fn edited_service(proposal: &Proposal) -> Option<Name> {
         Outline::new(proposal.earlier_texts.first()?),
         Outline::new(&proposal.text),
     );
-    let (services, parties) = (changed(&before, &after, "service"), changed(&before, &after, "outside"));
+    let (mut services, parties) = (changed(&before, &after, "service"), changed(&before, &after, "outside"));
+    if services.len() > 1 {
+        let is_relay = |name: &str| {
+            let mut edited = after.declared("service");
+            edited.any(|service| service.name() == name && is_routing_relay(&after.text[after.lines(service)]))
+        };
+        services.retain(|name| !is_relay(name));
+    }
     if services.len() > 1 || services.is_empty() && parties.is_empty() {
         return None;
     }
@@ -33,6 +41,11 @@ pub(crate) fn edited_service(proposal: &Proposal) -> Option<Name> {
         services.iter().all(|name| *name == service.name()) && parties.iter().all(|party| calls(service, party))
     });
     Some(fitting.next()?.name().into())
+}
+
+/// True for the lines of a relay that sends its rows by their target.
+pub(super) fn is_routing_relay(lines: &str) -> bool {
+    lines.contains(&format!(".{TARGET} = '"))
 }
 
 /// True if it makes several edits, and no one service has them all.
@@ -63,6 +76,8 @@ fn changed<'o>(before: &'o Outline<'_>, after: &Outline<'_>, kind: &'static str)
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct PartialResult {
     mended: Option<Name>,
+    /// It is the textbook form, for more than one service.
+    mends_all_else: bool,
     /// The worst first.
     left: Vec<LeftFailure>,
     /// The number of promises that can break, before and after.
@@ -96,6 +111,7 @@ impl PartialResult {
         }
         PartialResult {
             mended: edited_service(design.proposal()).filter(|_| accepted.is_none()),
+            mends_all_else: design.proposal().is_textbook_form && edited_service(design.proposal()).is_none(),
             left,
             broken: [original, design].map(|swept| swept.broken.len()),
             worst: [original, design].map(Swept::worst),
@@ -120,7 +136,10 @@ impl PartialResult {
             .map(|failure| failure.sentence(language));
         let others = Vec::from_iter(self.left.iter().skip(NAMED_MAX).map(|failure| failure.name(language)));
         let listed = (!others.is_empty()).then(|| texts::offer_left_others(language, &others.join(", ")));
-        Some(Vec::from_iter(mended.into_iter().chain(named).chain(listed)).join(" "))
+        let rest = self
+            .mends_all_else
+            .then(|| texts::offer_mends_all_else(language).to_owned());
+        Some(Vec::from_iter(mended.into_iter().chain(named).chain(listed).chain(rest)).join(" "))
     }
 
     /// "promises that can break: 4 → 3", for an offer whose gain the crash points do not show.

@@ -1,11 +1,11 @@
 //! The code that handles a message or a request that can come twice.
 
 use super::editable::{Editable, free};
-use super::message_ids::{identifying_parameter, identity, is_message_id};
-use super::requests::parameters;
+use super::message_ids::{identifying_parameter, identity};
 use super::words::{bodies_of, inlined, name};
 use crate::language::outline::{Block, Body, Splice, Words};
 use crate::model::program::QueueSchema;
+use crate::model::program::value_flow::is_message_id;
 
 /// A `receive`, or a `handle` that another service can call again.
 pub(crate) struct Consumer<'d> {
@@ -54,7 +54,7 @@ impl<'d> Consumer<'d> {
             let field = identity(editable, queue);
             (queue, Some(message), format!("{message}.{field}"))
         } else if trigger.is("handle") && editable.is_called_again(trigger) {
-            let id = identifying_parameter(editable.scenario, &parameters(trigger))?;
+            let (id, _) = identifying_parameter(editable, trigger)?;
             (trigger.name(), None, id.to_owned())
         } else {
             return None;

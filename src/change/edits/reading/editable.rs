@@ -6,6 +6,7 @@ use crate::base::limits::REPAIR_EVENTS;
 use crate::base::value::Value;
 use crate::engine::simulation::{Trace, World, end_of, run};
 use crate::language::outline::{Block, Body, Outline, Splice, Word, Words};
+use crate::language::parse_if_valid;
 use crate::model::program::part::Part;
 use crate::model::program::{QueueSchema, Relation, Scenario};
 use std::cell::OnceCell;
@@ -46,6 +47,14 @@ impl<'t> Editable<'t> {
             trace: OnceCell::new(),
             facts,
         }
+    }
+
+    /// Makes a further edit in a changed version of this text. `None` if that does not compile.
+    pub(crate) fn then(&self, text: &str, edit: impl FnOnce(&Editable<'_>) -> Option<String>) -> Option<String> {
+        if text == self.text {
+            return edit(self);
+        }
+        edit(&Editable::new(text, &parse_if_valid(text)?))
     }
 
     /// The blocks from a declaration down to this line.
@@ -215,14 +224,20 @@ impl<'t> Editable<'t> {
                 && program.short_relation_name(*relation) == target
         };
         let relations = Vec::from_iter(program.relations().filter(is_target).chain(subscribed));
-        self.type_in(&relations, field)
+        // That run may never take the branch of the request, and still have such a field elsewhere.
+        let elsewhere = || self.first_value(&Vec::from_iter(program.relations()), field);
+        column_type(self.first_value(&relations, field).or_else(elsewhere))
     }
 
     /// The same for a column of these relations.
     pub(crate) fn type_in(&self, relations: &[Relation], field: &str) -> &'static str {
+        column_type(self.first_value(relations, field))
+    }
+
+    fn first_value(&self, relations: &[Relation], field: &str) -> Option<&Value> {
         let facts = relations.iter().flat_map(|relation| self.end().facts(*relation).iter());
         let mut values = facts.filter_map(|fact| fact.row.get(field));
-        column_type(values.find(|value| **value != Value::Null))
+        values.find(|value| **value != Value::Null)
     }
 
     /// Returns the name, with a number appended if a declaration or table already uses it.

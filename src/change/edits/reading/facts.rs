@@ -4,7 +4,7 @@
 mod step;
 mod usage;
 
-pub(crate) use step::{StepFacts, WriteKind, operands, terms};
+pub(crate) use step::{StepFacts, WriteKind, operands};
 pub(crate) use usage::is_promised;
 
 use crate::base::value::{Name, Value};

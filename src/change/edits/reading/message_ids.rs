@@ -1,33 +1,18 @@
-//! The field that identifies a message.
+//! The values that identify a message, a call, or the row that a poller works on.
 
-use super::editable::Editable;
+use super::consumer::Consumer;
+use super::editable::{Editable, tables};
+use super::facts::BlockFacts;
+use super::requests::parameters;
+use super::words::{mentions, resolved, table};
 use crate::base::value::Name;
-use crate::model::expression::Expr;
-use crate::model::program::{CAUSE, EFFECT, Program, PromiseKind, Request, Scenario, Service};
+use crate::language::outline::{Block, Words};
+use crate::model::expression::{Expr, Slot};
+use crate::model::program::value_flow::{WorkIds, is_message_id};
+use crate::model::program::{CAUSE, EFFECT, Program, PromiseKind, Relation, Request, Scenario, Service, TriggerKind};
 
-/// True for the name of a field that identifies a message, and not the entity that the message is about.
-pub fn is_message_id(field: &str) -> bool {
-    const OWNERS: [&str; 10] = [
-        "",
-        "message",
-        "msg",
-        "event",
-        "command",
-        "request",
-        "outbox",
-        "idempotency",
-        "dedup",
-        "deduplication",
-    ];
-    let name = field.to_lowercase().replace('_', "");
-    let mut owners = ["id", "uuid", "guid", "key"]
-        .into_iter()
-        .filter_map(|end| name.strip_suffix(end));
-    !["key", "messagekey", "msgkey", "eventkey"].contains(&&*name) && owners.any(|owner| OWNERS.contains(&owner))
-}
-
-/// The field that identifies a message of a queue: its id, or else a field that is not its partition key. That is the first one by which
-/// a promise finds an effect, if there is one.
+/// The field that identifies a message of a queue: its id, or else one that identifies its cause. Without either, it is the first that
+/// is not the partition key, and by which a promise finds an effect.
 pub fn identity<'p>(editable: &Editable<'p>, queue: &str) -> &'p str {
     let fields = first_published(&editable.scenario.program, queue);
     let ids = fields
@@ -40,15 +25,94 @@ pub fn identity<'p>(editable: &Editable<'p>, queue: &str) -> &'p str {
 
     let key = fields.iter().find(|(name, _)| &**name == "key").map(|(_, value)| value);
     let others = fields.iter().filter(|(_, value)| Some(value) != key);
-    let best = others.min_by_key(|(name, _)| !is_matched(editable.scenario, name));
+    let (ids, relation) = (
+        WorkIds::of(editable.scenario),
+        queue_named(&editable.scenario.program, queue),
+    );
+    let identifies = |name: &Name| relation.is_some_and(|queue| ids.are_in_fields(queue, std::slice::from_ref(name)));
+    let best = others.min_by_key(|(name, _)| (!identifies(name), !is_matched(editable.scenario, name)));
     best.map_or("id", |(name, _)| name)
 }
 
-/// The parameter that identifies a call of a handler: its id, or else the first one by which a promise finds an effect, or the first.
-pub fn identifying_parameter<'p>(scenario: &Scenario, parameters: &[&'p str]) -> Option<&'p str> {
-    let id = parameters.iter().find(|name| is_message_id(name));
-    let matched = || parameters.iter().find(|name| is_matched(scenario, &Name::from(**name)));
-    id.or_else(matched).or(parameters.first()).copied()
+fn queue_named(program: &Program, name: &str) -> Option<Relation> {
+    let mut queues = (0..).zip(&program.queues);
+    queues.find_map(|(index, queue)| (*queue.name == *name).then_some(Relation::Queue(index)))
+}
+
+/// The parameter that identifies a call of a handler, and whether it really does. Of several, one with the name of an id comes first,
+/// then one by which a promise finds an effect.
+pub fn identifying_parameter<'p>(editable: &Editable<'_>, handler: &Block<'p>) -> Option<(&'p str, bool)> {
+    let facts = editable.facts_of(handler)?;
+    let TriggerKind::Handle { parameters: slots, .. } = facts.kind else {
+        return None;
+    };
+    let ids = WorkIds::of(editable.scenario);
+    let identifies = |slot: &Slot| ids.are_in_values(facts.block.service, &[&Expr::Local(*slot)]);
+    let candidates = parameters(handler).into_iter().zip(slots.iter().map(identifies));
+    candidates.min_by_key(|(name, identifies)| {
+        (
+            !identifies,
+            !is_message_id(name),
+            !is_matched(editable.scenario, &Name::from(*name)),
+        )
+    })
+}
+
+/// True if a receiver or handler gets a value that identifies its work.
+pub fn gets_work_id(editable: &Editable<'_>, trigger: &Block<'_>) -> bool {
+    let Some(facts) = editable.facts_of(trigger) else {
+        return false;
+    };
+    let TriggerKind::Receive { queue, message, .. } = facts.kind else {
+        return identifying_parameter(editable, trigger).is_some_and(|(_, identifies)| identifies);
+    };
+    let name = &editable.scenario.program.queues[usize::from(*queue)].name;
+    let field = identity(editable, name);
+    let is_sent = first_published(&editable.scenario.program, name)
+        .iter()
+        .any(|(sent, _)| **sent == *field);
+    let value = Expr::Field(Box::new(Expr::Local(*message)), field.into());
+    is_sent && WorkIds::of(editable.scenario).are_in_values(facts.block.service, &[&value])
+}
+
+/// The expression that identifies the work which a line is a part of: the key of a poller's row, or the id of the message or call.
+pub fn work_id_at(editable: &Editable<'_>, line: &Block<'_>) -> Option<String> {
+    if editable.is_run_by(line, BlockFacts::fetches_rows) {
+        return key_of_row(editable, line);
+    }
+    let (bodies, trigger) = (editable.bodies(), editable.trigger_of(line)?);
+    let [service, block, ..] = editable.path_to(line.line)[..] else {
+        return None;
+    };
+    let consumer = Consumer::of(editable, &bodies, service, trigger)?;
+    let place = consumer
+        .places
+        .iter()
+        .find(|place| place.body().trigger.line == block.line)?;
+    let is_known = place.has_id && !consumer.places[0].body().takes_batch() && gets_work_id(editable, trigger);
+    is_known.then(|| place.key.clone())
+}
+
+/// The primary key of the row in a loop. The prefix keeps it apart from the keys of other tables.
+fn key_of_row(editable: &Editable<'_>, line: &Block<'_>) -> Option<String> {
+    let each_row = editable.path_to(line.line).into_iter().rfind(|owner| owner.is("for"))?;
+    let rows = resolved(each_row.words.behind("in")?, &editable.pass_of(line));
+    let name = table(&rows[rows.iter().position(|word| !word.is("("))?..])?;
+    let service = *editable.path_to(line.line).first()?;
+    let databases = editable
+        .declared("database")
+        .filter(|own| mentions(&service.words, own.name()));
+    let (_, declaration) = databases
+        .flat_map(tables)
+        .find(|(other, _)| other.eq_ignore_ascii_case(name))?;
+    let columns = declaration.words.inside()?.items();
+    let key = columns.into_iter().find(|column| column[1..].has("primary key"))?;
+    let value = format!("{}.{}", each_row.name(), key[0].text);
+    Some(match (key.has("uuid"), editable.declared("database").count()) {
+        (true, _) => value,
+        (false, 1) => format!("'{name}-' || {value}"),
+        (false, _) => format!("'{}-{name}-' || {value}", service.name()),
+    })
 }
 
 /// The fields of the first `publish` that reaches a queue.

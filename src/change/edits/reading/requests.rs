@@ -1,10 +1,12 @@
 //! The requests that can go through an outbox: messages, calls of outside parties, and calls of services whose result nothing reads.
 
+use super::editable::name_before_columns;
 use super::editable::{Editable, column_type};
 use super::facts::StepFacts;
 use super::words::{action, does, is_inline, lines_of, mentions, name, variable};
 use crate::base::value::Value;
 use crate::engine::simulation::trace::EventKind;
+use crate::language::outline::Word;
 use crate::language::outline::{Block, Body, Statement, StatementKind, Words};
 use crate::model::program::Request;
 
@@ -23,18 +25,11 @@ pub fn is_one_way_call(editable: &Editable<'_>, line: &Block<'_>) -> bool {
     called_handler(editable, line).is_some_and(|handler| !is_result_read(editable, line) && !takes_rows(handler))
 }
 
-/// The requests of a block, each group with the index of its first. Neighbours share a group, since in an outbox of its own a request
-/// could overtake the one before it.
-pub fn request_groups<'b, 'd>(editable: &Editable<'_>, body: &'b Body<'d>) -> Vec<(usize, &'b [Statement<'d>])> {
+/// The requests of a block. Neighbours share a group, since a request that is made directly would overtake a stored one before it.
+pub fn request_groups<'b, 'd>(editable: &Editable<'_>, body: &'b Body<'d>) -> Vec<&'b [Statement<'d>]> {
     let can_join = |request: &Statement<'_>| is_request(editable, request) && !is_awaited_call(editable, body, request);
-    let (mut groups, mut at) = (Vec::new(), 0);
-    for group in body.statements.chunk_by(|one, next| can_join(one) && can_join(next)) {
-        if is_request(editable, &group[0]) {
-            groups.push((at, group));
-        }
-        at += group.len();
-    }
-    groups
+    let groups = body.statements.chunk_by(|one, next| can_join(one) && can_join(next));
+    groups.filter(|group| is_request(editable, &group[0])).collect()
 }
 
 /// True for a call of a service whose outcome its block records. It stays out of a group, so that its neighbours can leave without it.
@@ -61,6 +56,16 @@ pub fn target<'d>(editable: &Editable<'d>, send: &'d Block<'d>) -> &'d str {
         Some(open) => &editable.text[words[..open.start].span()],
         None => name(words).unwrap_or_default(),
     }
+}
+
+/// Each `publish` to a queue, or to a topic that has it, with its fields.
+pub fn publishes<'e>(editable: &'e Editable<'e>, queue: &str) -> Vec<(&'e Block<'e>, &'e [Word<'e>])> {
+    let mut topics = Vec::from_iter(editable.members("broker", "topic"));
+    topics.retain(|topic| topic.words.behind("to").is_some_and(|queues| queues.has(queue)));
+    let leads_there = |name: &str| name == queue || topics.iter().any(|topic| topic.name() == name);
+    let lines = editable.service_blocks().filter(|line| does(line, &["publish"]));
+    let sent = lines.filter(|line| name_before_columns(action(line)).is_some_and(leads_there));
+    sent.filter_map(|line| Some((line, action(line).inside()?))).collect()
 }
 
 /// The `handle` that a line calls over the network.

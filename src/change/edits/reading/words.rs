@@ -1,6 +1,7 @@
 //! Finds the lines and words that an edit changes. What a program does is for `facts` to say.
 
 use crate::language::is_uuid_function;
+use crate::language::outline::Splice;
 use crate::language::outline::{Block, Body, Statement, Word, Words, main_part};
 
 /// Words that begin a line with a block, or with one statement in its place.
@@ -224,4 +225,12 @@ pub fn encloses(block: &Block<'_>, line: &Block<'_>) -> bool {
 pub fn split_handler<'b>(handler: &'b Block<'b>) -> Option<(&'b [Word<'b>], &'b [Word<'b>])> {
     let commas = handler.words.iter().skip(2).step_by(2).take_while(|word| word.is(","));
     handler.words.split_at_checked(2 + 2 * commas.count())
+}
+
+/// Adds an item to the first parentheses of these words.
+pub fn with_last_item(words: &[Word<'_>], item: &str) -> Option<Splice> {
+    let items = words.inside()?;
+    let close = words.get(words.locate("(")?.end + items.len())?.at;
+    let comma = if items.is_empty() { "" } else { ", " };
+    Some((close..close, format!("{comma}{item}")))
 }

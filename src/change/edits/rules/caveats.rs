@@ -2,6 +2,7 @@
 
 use super::judgement::{has_failure, under_faults, variations, worst_with_variations};
 use super::progress::now_needs_crash;
+use super::shortlist::is_known_to_hold;
 use crate::base::sorting::Inserting;
 use crate::change::edits::design::swept::Swept;
 use crate::change::edits::offer::Caveat;
@@ -24,7 +25,7 @@ pub(crate) fn all(original: &Swept, before: &[DesignFailure], design: &Swept, ch
     caveats.extend(at_crash_points(design, gone));
     caveats.extend(in_variations(check, &known));
     caveats.extend(of_other_faults);
-    if known.is_empty() && !check.has_second_item() {
+    if known.is_empty() && !check.has_second_item() && !is_known_to_hold(original, design) {
         caveats.push(Caveat::NoSecondItem);
     }
     caveats

@@ -13,6 +13,7 @@ use crate::change::edits::writing::keys::takes_no_key;
 use crate::judge::verdict::Verdict;
 use crate::model::program::FaultKind;
 use crate::model::program::FindingKind::{Blocked, Duplicate, Lost, Stuck};
+use crate::search::BrokenHow;
 use crate::search::WayToFail;
 use std::rc::Rc;
 
@@ -128,6 +129,25 @@ fn holds_if_weakened(design: &Swept, weaker: Weaker) -> bool {
         && design.verdicts().into_iter().eq([Verdict::Broken(weaker.accepts())])
         && !design.broken.is_empty()
         && design.broken.iter().all(is_elsewhere)
+}
+
+/// The number of promises that a design breaks, without those whose repeats no edit of it can prevent: at a party that takes no key,
+/// and in a queue that nobody reads.
+pub(super) fn other_flaws(design: &Swept) -> usize {
+    let scenario = design.scenario();
+    let has_no_cure = |(promise, kind): &BrokenHow| {
+        let takes_no_key = exactly_once_at(scenario, *promise).is_some_and(|party| takes_no_key(party));
+        *kind == Duplicate && (takes_no_key || is_once_in_unread_queue(scenario, *promise))
+    };
+    let failures = design.failures().into_iter().filter(|failure| !has_no_cure(failure));
+    let mut promises = Vec::from_iter(failures.map(|(promise, _)| promise));
+    promises.dedup();
+    promises.len()
+}
+
+/// True if all that is left is for the user to decide.
+pub(crate) fn leaves_only_choices(design: &Swept) -> bool {
+    design.holds() || !design.broken.is_empty() && other_flaws(design) == 0
 }
 
 /// The first outside party at which a choice weakens the promise. Either all of them take a key, or none does.

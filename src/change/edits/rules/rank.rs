@@ -16,6 +16,7 @@ use crate::search::Assumption;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum OfferRank {
     Repair,
+    TextbookForm,
     PartialFix,
     OnlyChoice,
     FixOfOtherFailure,
@@ -60,6 +61,7 @@ type RankRule = (&'static str, OfferRank, fn(&RankedOffer<'_>) -> bool);
 
 /// The first that applies decides.
 const RANK_RULES: &[RankRule] = &[
+    ("textbook-form-first", OfferRank::TextbookForm, is_partial_textbook_form),
     ("broker-may-lack-feature", OfferRank::Guess, relies_on_guess),
     ("lock-ends-race", OfferRank::PartialFix, ends_race_by_lock),
     ("fix-is-costly", OfferRank::CostlyStep, is_costly_fix),
@@ -102,6 +104,10 @@ pub(crate) fn rank(offer: &Offer, list: &ListFacts<'_>) -> OfferRank {
 #[cfg(feature = "test-rooms")]
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
     RANK_RULES.iter().map(|(name, ..)| *name)
+}
+
+fn is_partial_textbook_form(ranked: &RankedOffer<'_>) -> bool {
+    ranked.kind == OfferKind::Step && ranked.offer.is_textbook_form
 }
 
 /// Few brokers drop copies, so a cure that asks this of a broker without a product is not known to be complete.

@@ -1,5 +1,6 @@
 //! The *shortlist*: the designs that wait for the thorough check, for each slot in the list of offers. The first that passes takes its slot.
 
+use super::choices::other_flaws;
 use super::choices::{
     is_bundle, is_choice, is_partial_choice, partial_choices, promise_without_cure, weaker_promises, whole_choices,
 };
@@ -124,6 +125,10 @@ impl Shortlisted {
             }
         };
         let candidate = vetoes::admitted(slot.offered(design), &original.candidate)?;
+        if is_known_to_hold(original, design) {
+            let check = candidate.check().with_faults_tried_once();
+            return Some((candidate, check.with_other_faults().with_assumptions()));
+        }
         let check = candidate
             .check()
             .with_variations(&candidate.run.text, &original.candidate.run.text);
@@ -170,6 +175,25 @@ pub(crate) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     }
     shortlist.extend(other_designs(original).into_iter().map(Shortlisted::OtherDesign));
     shortlist
+}
+
+/// True for the textbook form of a design that fails only by a crash. Other timings and items are then left to the whole check of the
+/// offer, as `crashpoint check` makes it. A flaw that needs no crash could be hidden by the delay of a new relay.
+pub(super) fn is_known_to_hold(original: &Swept, design: &Swept) -> bool {
+    design.proposal().is_textbook_form && !original.fails_without_crash() && !original.candidate.counts_doubts
+}
+
+/// The textbook form is offered if it holds, or leaves only choices and one other flaw.
+pub(crate) fn slot_of_textbook_form(original: &Swept, design: &Swept) -> Option<OfferSlot> {
+    // The delay of a relay, or a key, can hide a flaw that needs no fault. The search weighs that edit by edit.
+    if design.candidate.undisturbed.kind() != original.candidate.undisturbed.kind() {
+        return None;
+    }
+    match design.holds() {
+        true if design.proposal().is_internal() => Some(OfferSlot::InternalRepair),
+        true => Some(OfferSlot::AssumingRepair),
+        false => (other_flaws(design) <= 1 && is_progress(original, design)).then_some(OfferSlot::PartialFix),
+    }
 }
 
 /// The part of a shortlist that may be listed before all edits were tried: its plain answers to the failure on show.

@@ -35,6 +35,8 @@ enum Veto {
     Hazard(StepTest),
     /// An edit may remove no such step.
     Safeguard(StepTest),
+    /// The same as a hazard, for steps that are counted in the whole program at once.
+    Hazards(fn(&[BlockFacts<'_>]) -> usize),
     /// Compares a block with its edited version.
     Move(fn(&EditedBlock<'_>) -> bool),
     /// Compares the runs of the original with those of the edited text.
@@ -52,6 +54,7 @@ enum Veto {
 const VETOES: &[(&str, Veto)] = &[
     ("inbox-drops-retry", Veto::Hazard(inboxes::drops_retry)),
     ("inbox-stores-no-id", Veto::Hazard(inboxes::stores_no_id)),
+    ("key-of-other-work", Veto::Hazards(inboxes::keys_of_other_work)),
     ("inbox-before-work", Veto::InOffer(inboxes::is_committed_before_work)),
     (
         "inbox-before-answer",
@@ -72,10 +75,7 @@ const VETOES: &[(&str, Veto)] = &[
         "read-misses-rival",
         Veto::InLossyChoice(transactions::reads_uncommitted_rows),
     ),
-    (
-        "publish-before-commit",
-        Veto::Hazard(requests::is_published_before_commit),
-    ),
+    ("publish-before-commit", Veto::Hazard(requests::is_sent_before_commit)),
     ("publish-before-state", Veto::Hazard(requests::sets_state_after_publish)),
     ("second-outbox", Veto::Safeguard(requests::is_backed_by_outbox)),
     ("call-leaves-handler", Veto::Safeguard(requests::is_handled_call)),
@@ -161,7 +161,7 @@ fn forbids_edit(edit: &Edit, original: &Editable<'_>, text: &str) -> bool {
 pub(crate) fn admitted(proposal: Proposal, original: &Candidate) -> Option<Candidate> {
     let text = original.at_same_size(&proposal.text);
     let scenario = read(&text).filter(|edited| edited.notes.len() <= original.run.scenario.notes.len())?;
-    if forbids_code(original, &text, &scenario) {
+    if forbids_code((&original.run.text, &original.run.scenario), &text, &scenario) {
         return None;
     }
 
@@ -170,11 +170,20 @@ pub(crate) fn admitted(proposal: Proposal, original: &Candidate) -> Option<Candi
     (!is_forbidden).then_some(edited)
 }
 
-fn forbids_code(original: &Candidate, text: &str, edited: &Scenario) -> bool {
-    let (before, after) = (BlockFacts::all(&original.run.scenario), BlockFacts::all(edited));
-    let blocks = EditedBlock::all((&original.run.text, &before), (text, &after));
+/// True if an edited text is invalid, or meets a veto that needs no run.
+pub(crate) fn forbids_text(original: &Editable<'_>, text: &str) -> bool {
+    parse_if_valid(text).is_none_or(|edited| {
+        forbids_code((original.text, original.scenario), text, &edited)
+            || forbids_offer(original.scenario, &edited, false)
+    })
+}
+
+fn forbids_code((original_text, original): (&str, &Scenario), text: &str, edited: &Scenario) -> bool {
+    let (before, after) = (BlockFacts::all(original), BlockFacts::all(edited));
+    let blocks = EditedBlock::all((original_text, &before), (text, &after));
     any_veto(&|veto| match veto {
         Veto::Hazard(test) => has_more(&after, &before, test),
+        Veto::Hazards(count) => matches!(count(&after), found @ 1.. if found > count(&before)),
         Veto::Safeguard(test) => has_more(&before, &after, test),
         Veto::Move(applies) => blocks.iter().any(applies),
         _ => false,

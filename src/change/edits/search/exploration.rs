@@ -1,6 +1,6 @@
 //! Generates edited versions of a design, the smallest change first.
 //!
-//! It begins with all combinations of edits. If none of them holds, it goes on with those that edit one service, since a design with
+//! It begins with the textbook form, and then tries all combinations of edits. If none of them holds, it goes on with those that edit one service, since a design with
 //! several flaws has more combinations than can be tried. Other values of the numbers come last.
 
 use crate::base::limits;
@@ -22,14 +22,20 @@ const TEXTS_MAX: usize = 500;
 /// Limit of edits in one text. Unlike in [`limits::REPAIR_EDITS`], the same edit at two places counts twice.
 const EDITS_MAX: usize = 4;
 
+/// The size of an outbox, an inbox and a key for one handler.
+const ONE_HANDLER_SIZE: usize = 25;
 /// Puts a number behind all named edits.
 const SETTING_SIZE: usize = 1_000;
 
 #[derive(Default)]
 pub(crate) struct Exploration {
     open: Vec<Proposal>,
-    /// A choice that has got the key which it lacked. It is tried next.
-    completed_choice: Option<Proposal>,
+    /// It is tried next: the textbook form, or a choice that has got the key which it lacked.
+    urgent: Option<Proposal>,
+    /// Set once the edits of the original are proposed. After the textbook form, they may not be needed.
+    has_begun: bool,
+    /// A textbook form that is within reach. It joins the edits of the original, and competes with them by its size.
+    late: Option<Proposal>,
     seen: BTreeSet<String>,
     /// The texts that do not count against [`TEXTS_MAX`].
     earlier_texts: usize,
@@ -49,10 +55,33 @@ impl Exploration {
         }
     }
 
+    /// A smaller edit may do as well as a textbook form that is within reach, so that comes first only if `is_always_first`.
+    pub fn begin_with(&mut self, textbook_form: Proposal, is_always_first: bool) {
+        if is_always_first || !is_within_reach(&textbook_form) {
+            self.urgent = Some(textbook_form);
+        } else {
+            self.late = Some(Proposal {
+                is_textbook_form: false,
+                ..textbook_form
+            });
+        }
+    }
+
     /// Returns the next text: the smallest of the edits if `with_edits`, and after those the numbers.
     pub fn next(&mut self, original: &Swept, with_edits: bool) -> Option<Proposal> {
-        if let Some(proposal) = self.completed_choice.take() {
+        if let Some(proposal) = self.urgent.take() {
             return Some(proposal);
+        }
+        if !std::mem::replace(&mut self.has_begun, true) {
+            self.extend(original, original, &original.kinds_to_cure());
+            let may_hide_flaw = original.candidate.undisturbed.kind().is_some();
+            if let Some(late) = self
+                .late
+                .take()
+                .filter(|late| !may_hide_flaw && !self.seen.contains(&late.text))
+            {
+                self.add(late);
+            }
         }
         if let Some(proposal) = with_edits.then(|| self.smallest()).flatten() {
             return Some(proposal);
@@ -71,6 +100,7 @@ impl Exploration {
                 earlier_texts: Vec::new(),
                 size: SETTING_SIZE + rank,
                 setting: Some(setting),
+                is_textbook_form: false,
             }));
             proposals.reverse();
             proposals
@@ -79,7 +109,7 @@ impl Exploration {
     }
 
     pub fn has_edits_left(&self) -> bool {
-        !self.open.is_empty()
+        !self.has_begun || !self.open.is_empty()
     }
 
     fn smallest(&mut self) -> Option<Proposal> {
@@ -168,7 +198,7 @@ impl Exploration {
         if keyed.names().len() > limits::REPAIR_EDITS {
             return;
         }
-        self.completed_choice = match self.open.iter().position(|known| known.text == keyed.text) {
+        self.urgent = match self.open.iter().position(|known| known.text == keyed.text) {
             Some(position) => Some(self.open.remove(position)),
             None => self.seen.insert(keyed.text.clone()).then_some(keyed),
         };
@@ -180,6 +210,11 @@ impl Exploration {
             self.open.push(proposal);
         }
     }
+}
+
+/// True for a change that the combinations of edits find by themselves, together with its steps and choices.
+pub(super) fn is_within_reach(proposal: &Proposal) -> bool {
+    proposal.size <= ONE_HANDLER_SIZE && edited_service(proposal).is_some()
 }
 
 fn has_key(text: &str, party: &str) -> bool {

@@ -2,7 +2,7 @@
 
 mod offering;
 
-use super::exploration::Exploration;
+use super::exploration::{Exploration, is_within_reach};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::change::edits::design::candidate::{Candidate, Proposal};
@@ -25,11 +25,14 @@ use std::rc::Rc;
 pub(crate) enum SearchScope {
     /// Only edits of one service that end the failure on show are swept, and the first offer ends the search.
     ShownFailure,
+    /// The textbook form, and then the failure on show.
+    OwnSystem,
     Design,
 }
 
 pub(crate) struct Findings {
-    scope: SearchScope,
+    /// As in [`SearchScope::ShownFailure`]. A search of the whole design gets here when the textbook form has mended that.
+    is_for_shown_failure: bool,
     pub original: Rc<Swept>,
     /// `None` until the first thorough check needs it.
     pub baseline: Option<Baseline>,
@@ -44,18 +47,25 @@ pub(crate) struct Findings {
     /// The first offers, which keep their places whatever the search still finds.
     pub settled: usize,
     pub party_of_choice: Option<Name>,
+    /// The textbook form is offered, and leaves nothing that another edit could mend.
+    pub is_mended: bool,
 }
 
 impl Findings {
     pub fn new(original: Rc<Swept>, scope: SearchScope) -> Findings {
         let kinds = original.kinds_to_cure();
         let mut exploration = match scope {
-            SearchScope::ShownFailure => Exploration::by_service(),
+            SearchScope::ShownFailure | SearchScope::OwnSystem => Exploration::by_service(),
             SearchScope::Design => Exploration::default(),
         };
-        exploration.extend(&original, &original, &kinds);
+        if scope != SearchScope::ShownFailure
+            && !kinds.is_empty()
+            && let Some(textbook_form) = Proposal::textbook_form(&original.candidate)
+        {
+            exploration.begin_with(textbook_form, scope == SearchScope::OwnSystem);
+        }
         Findings {
-            scope,
+            is_for_shown_failure: scope != SearchScope::Design,
             original,
             baseline: None,
             exploration: (!kinds.is_empty()).then_some(exploration),
@@ -65,6 +75,7 @@ impl Findings {
             offers: Vec::new(),
             settled: 0,
             party_of_choice: None,
+            is_mended: false,
         }
     }
 
@@ -76,10 +87,8 @@ impl Findings {
     /// False for an edited text that needs no sweep, since it is outside the scope.
     pub fn is_in_scope(&self, edited: &Candidate) -> bool {
         let original = &self.original.candidate;
-        match self.scope {
-            SearchScope::ShownFailure => original.run.failure().is_some() && answers_shown_failure(original, edited),
-            SearchScope::Design => true,
-        }
+        let answers = || original.run.failure().is_some() && answers_shown_failure(original, edited);
+        !self.is_for_shown_failure || edited.proposal.is_textbook_form || answers()
     }
 
     pub fn note_tried_edits(&mut self, proposal: &Proposal) {
@@ -116,6 +125,12 @@ impl Findings {
         let (Some(design), Some(exploration)) = (candidate.swept(check).map(Rc::new), &mut self.exploration) else {
             return;
         };
+        if design.proposal().is_textbook_form {
+            let slot = shortlist::slot_of_textbook_form(&self.original, &design);
+            self.shortlist
+                .extend(slot.map(|slot| Shortlisted::Edited(slot, design)));
+            return;
+        }
         let is_plain = design.proposal().setting.is_none() && !design.candidate.holds_locks_longer();
         if design.holds()
             && design.proposal().is_internal()
@@ -125,7 +140,7 @@ impl Findings {
             self.shortlist
                 .push(Shortlisted::Edited(OfferSlot::InternalRepair, Rc::clone(&design)));
         }
-        if self.scope == SearchScope::Design || !shortlist::is_plain_cure(&self.original, &design) {
+        if !self.is_for_shown_failure || !shortlist::is_plain_cure(&self.original, &design) {
             exploration.continue_from(&self.original, &design, &self.tried);
         }
         if let Some(party) = choices::party_to_get_key(&design) {
@@ -153,10 +168,10 @@ impl Findings {
             &self.tried,
             self.offers
                 .iter()
-                .find(|offer| offer.kind_if_checked() == OfferKind::Repair)
+                .find(|offer| offer.kind_if_checked() == OfferKind::Repair && !offer.is_textbook_form)
                 .map(|repair| &*repair.edits),
         );
-        if self.scope == SearchScope::ShownFailure {
+        if self.is_for_shown_failure {
             self.shortlist = shortlist::for_shown_failure(&self.original, std::mem::take(&mut self.shortlist));
         }
     }
@@ -209,20 +224,39 @@ impl Findings {
         let is_needless = |known: &Offer| {
             known.kind_if_checked() == OfferKind::Step && known.holds() && (is_doubtful || is_extension(known))
         };
-        // A smaller copy may have given it already.
-        let is_known = self.offers.iter().any(|known| known.text == offer.text);
+        // A smaller copy may have given it already, or the textbook form in other lines.
+        let failing = |offer: &Offer| offer.after.points - offer.after.holding;
+        let is_alike =
+            |known: &Offer| known.is_textbook_form && known.edits == offer.edits && failing(known) == failing(&offer);
+        let is_known = self
+            .offers
+            .iter()
+            .any(|known| known.text == offer.text || is_alike(known));
         if !is_known && (offer.kind != OfferKind::Step || !self.offers.iter().any(is_needless)) {
             offer.set_checked(is_checked);
             self.offers.push(offer);
         }
         self.sort_open_offers();
         self.shortlist.retain(|other| other.slot() != slot);
-        if self.scope == SearchScope::ShownFailure {
+        if let Some(design) = shortlisted.design().filter(|design| design.proposal().is_textbook_form) {
+            let is_complete = choices::leaves_only_choices(design) && !is_within_reach(design.proposal());
+            self.go_on_after_textbook_form(is_complete);
+        } else if self.is_for_shown_failure {
             self.exploration = None;
             self.shortlist.clear();
         } else if slot == OfferSlot::InternalRepair && !is_doubtful {
             self.end_exploration();
         }
+    }
+
+    /// If it mends all that can be mended, only the step for the failure on show is still sought.
+    fn go_on_after_textbook_form(&mut self, is_complete: bool) {
+        if is_complete || self.is_for_shown_failure {
+            self.settled = self.offers.len();
+            self.is_for_shown_failure = true;
+            self.exploration = self.original.candidate.run.failure().map(|_| Exploration::by_service());
+        }
+        self.is_mended = is_complete;
     }
 
     fn sort_open_offers(&mut self) {
@@ -265,11 +299,13 @@ impl Findings {
     pub fn likely_first_offer(&self) -> Option<(OfferSlot, &Rc<Swept>)> {
         let comes_first = |slot: OfferSlot| match slot {
             OfferSlot::InternalRepair | OfferSlot::AssumingRepair => true,
-            OfferSlot::PartialFix => self.scope == SearchScope::ShownFailure,
+            OfferSlot::PartialFix => self.is_for_shown_failure,
             _ => false,
         };
         let (slot, design) = self.shortlist.iter().find_map(|shortlisted| match shortlisted {
-            Shortlisted::Edited(slot, design) if comes_first(*slot) => Some((*slot, design)),
+            Shortlisted::Edited(slot, design) if comes_first(*slot) || design.proposal().is_textbook_form => {
+                Some((*slot, design))
+            }
             _ => None,
         })?;
         let may_rank_lower =

@@ -36,9 +36,8 @@ impl OfferRemark {
     pub fn sentence(&self, language: Language) -> String {
         match self {
             OfferRemark::NothingQualifies(tried) if tried.is_empty() => texts::offer_nothing_fits(language).to_owned(),
-            OfferRemark::NothingQualifies(tried) => {
-                let names = Vec::from_iter(tried.iter().map(|name| texts::repair_rule(language, name)));
-                texts::offer_nothing(language, &names.join(", "))
+            OfferRemark::NothingQualifies(edits) => {
+                format!("{} {}", texts::offer_nothing(language), tried(edits, language))
             }
             OfferRemark::NoRepair => texts::offer_no_repair(language).to_owned(),
             OfferRemark::Incomplete { can_end_sooner } => match can_end_sooner {
@@ -51,6 +50,12 @@ impl OfferRemark {
             },
         }
     }
+}
+
+/// "Tried: outbox, inbox."
+pub(crate) fn tried(edits: &[&str], language: Language) -> String {
+    let names = Vec::from_iter(edits.iter().map(|name| texts::repair_rule(language, name)));
+    texts::offer_tried(language, &names.join(", "))
 }
 
 /// The remark of a search that has ended. `is_cut`: a limit has left texts unchecked.

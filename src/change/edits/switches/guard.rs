@@ -1,6 +1,5 @@
 //! Recognises the statements with which a consumer remembers a message and skips a known one, and changes them.
 
-use super::removal::Removal;
 use crate::change::edits::reading::consumer::MessageScope;
 use crate::change::edits::reading::editable::{Editable, on_database, tables};
 use crate::change::edits::reading::facts::StepFacts;
@@ -10,6 +9,7 @@ use crate::change::edits::reading::words::{
 use crate::change::edits::writing::borders::flattened;
 use crate::change::edits::writing::declaring::without_table;
 use crate::change::edits::writing::inbox_lines::on_duplicate;
+use crate::change::edits::writing::removal::Removal;
 use crate::language::outline::{Block, Body, Outline, Splice, Statement, Words};
 
 /// Limit of inserts examined per trigger, because each one scans all conditions.

@@ -7,11 +7,13 @@ use super::{SwitchKind, ack};
 use crate::change::edits::reading::consumer::{Consumer, MessageScope, consumers};
 use crate::change::edits::reading::editable::{Editable, on_database};
 use crate::change::edits::reading::facts::{StepFacts, is_promised};
-use crate::change::edits::reading::words::{action, does, encloses, is_about, table, variable};
+use crate::change::edits::reading::words::{action, does, encloses, is_about, located, table, variable};
 use crate::change::edits::writing::declaring::new_database;
-use crate::change::edits::writing::inbox_lines::{INBOX_COLUMNS, early_exit, inbox_insert, inbox_table, usual_answer};
+use crate::change::edits::writing::inbox_lines::{
+    INBOX_COLUMNS, consumer_name, early_exit, inbox_insert, inbox_table, usual_answer,
+};
 use crate::language;
-use crate::language::outline::{Block, Body, StatementKind, Words};
+use crate::language::outline::{Block, Body, Splice, StatementKind, Words};
 
 const OWN: &str = "own-transaction";
 pub const SAME: &str = "same-transaction";
@@ -48,13 +50,35 @@ fn site<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>, number: usize) 
             let place = place_of_work(editable, consumer)?.clone();
             Site::new(SwitchKind::Inbox, at, (OFF, &CHOICES), move |choice| match choice {
                 OWN => with_own_transaction(editable, &place),
-                _ => joined(&with_own_transaction(editable, &place)?, number),
+                _ => {
+                    let first_in_transaction = behind_begin(editable, &place, StepFacts::has_effect);
+                    first_in_transaction.or_else(|| joined(&with_own_transaction(editable, &place)?, number))
+                }
             })
         }
     };
     // A rollback cannot undo a call, so an inbox helps less here.
     let calls = consumer.lines().any(|block| editable.runs(block, StepFacts::calls));
     Some(site.about(consumer.source).minor_if(calls))
+}
+
+/// Returns the text in which the consumer with this trigger has a new inbox, in the transaction of its work.
+pub fn with_inbox<'d>(editable: &'d Editable<'d>, trigger: &Block<'_>) -> Option<String> {
+    let bodies = editable.bodies();
+    let sites = super::sites::sites(SwitchKind::Inbox, editable, &bodies);
+    let site = sites
+        .iter()
+        .find(|site| site.line == trigger.line && site.current == OFF)?;
+    site.changed(SAME)
+}
+
+/// The same, if one transaction has all its writes. A request before that is repeated for a known message.
+pub fn with_inbox_behind_begin<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>) -> Option<String> {
+    behind_begin(editable, place_of_work(editable, consumer)?, StepFacts::writes)
+}
+
+pub fn lacks_inbox<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>) -> bool {
+    guard(editable, consumer).is_none() && place_of_work(editable, consumer).is_some()
 }
 
 /// Finds the guard that acts as an inbox. A checked insert into business data is idempotent work, not an inbox.
@@ -134,6 +158,43 @@ fn method_with_all_writes<'c, 'd>(
 }
 
 fn with_own_transaction(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
+    let start = editable
+        .lines(begin_in_try(place).or_else(|| first_work(place.body()))?)
+        .start;
+    with_entry(editable, place, &|entry, on| {
+        editable.new_lines(start, start, &format!("begin{on}\n{entry}\ncommit{on}"))
+    })
+}
+
+/// `None` unless one transaction has all these steps of the block, and runs once for a message.
+fn behind_begin<'d>(
+    editable: &'d Editable<'d>,
+    place: &MessageScope<'d>,
+    is_work: fn(&StepFacts<'d>) -> bool,
+) -> Option<String> {
+    let database = editable.database_of_work(place.body())?;
+    let work = place
+        .main_path()
+        .into_iter()
+        .filter(|line| editable.runs(line, is_work));
+    let begins: Option<Vec<&Block<'_>>> = work.map(|line| editable.transaction_at(line, Some(database))).collect();
+    let begins = begins?;
+    let (_, begin) = located(place.bodies, begins.first()?)?;
+    let is_in_loop = editable.path_to(begin.block.line).iter().any(|owner| owner.is("for"));
+    if is_in_loop || begins.iter().any(|other| other.line != begin.block.line) {
+        return None;
+    }
+    with_entry(editable, place, &|entry, _| {
+        editable.new_lines(begin.lines.end, begin.lines.start, entry)
+    })
+}
+
+/// `placed` gets the insert with its handler, and the words behind a border of its database.
+fn with_entry(
+    editable: &Editable<'_>,
+    place: &MessageScope<'_>,
+    placed: &dyn Fn(&str, &str) -> Splice,
+) -> Option<String> {
     let body = place.body();
     let (table, declarations, on) = match editable.database_of_work(body) {
         Some(database) => {
@@ -157,13 +218,12 @@ fn with_own_transaction(editable: &Editable<'_>, place: &MessageScope<'_>) -> Op
         Some(message) => format!("ack {message}\n  done"),
         None => early_exit(editable, body),
     };
-    let insert = inbox_insert(&table, body.service.name(), &place.key);
-    let lines = format!("begin{on}\n{insert}\non duplicate\n  rollback{on}\n  {exit}\ncommit{on}");
-    let start = editable.lines(begin_in_try(place).or_else(|| first_work(body))?).start;
+    let insert = inbox_insert(&table, &consumer_name(editable, body)?, &place.key);
+    let entry = format!("{insert}\non duplicate\n  rollback{on}\n  {exit}");
     let splices = declarations
         .into_iter()
         .chain(place.id_arguments.clone()?)
-        .chain([editable.new_lines(start, start, &lines)]);
+        .chain([placed(&entry, &on)]);
     Some(editable.spliced(splices.collect()))
 }
 

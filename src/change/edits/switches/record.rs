@@ -9,6 +9,7 @@
 //!
 //! Links and files keep these marks, so their form must not change.
 
+use super::SwitchKind;
 use crate::language::outline::unshared_lines;
 
 const REMOVED: &str = "removed";
@@ -144,6 +145,17 @@ impl Record {
         };
         Some(Marked { action, line })
     }
+}
+
+/// Several switches share an outbox, so the edit of one can change the lines of another. Those marks would no longer lead back, and go.
+pub fn without_outdated_marks(before: &str, edited: &str) -> String {
+    let opening = format!("-- [{}:", SwitchKind::Outbox.name());
+    let (old, new) = (Vec::from_iter(before.lines()), Vec::from_iter(edited.lines()));
+    let changed = unshared_lines(&old, &new).0.into_iter().map(|index| old[index]);
+    let keys = changed.filter_map(|line| line[line.find(&opening)? + "-- [".len()..].split(' ').next());
+    keys.fold(edited.to_owned(), |text, key| {
+        Record::of(key).forgotten(&text).unwrap_or(text)
+    })
 }
 
 /// True if a line that some switch has set aside mentions this name.

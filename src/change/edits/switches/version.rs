@@ -76,6 +76,12 @@ impl Version {
             return Some(origin);
         }
         let changed = origin.at(key, |site| Version::changed(site, choice))?;
+        if key.starts_with(SwitchKind::Outbox.name()) {
+            let unmarked = record::without_outdated_marks(&origin.text, &changed.text);
+            if unmarked != *changed.text {
+                return Version::read(&unmarked);
+            }
+        }
         let back = changed.at(key, |site| site.changed(&from));
         match back.is_some_and(|back| record::has_same_lines(&back, &origin.text)) {
             true => Some(changed),

@@ -1,17 +1,19 @@
-//! The edit that takes a poison message out of the way: one that fails at each delivery, and so blocks its queue.
+//! The edits that take a poison message out of the way: one that fails at each delivery, and so blocks its queue.
 //!
 //! The promises decide whether that message may go. If one of them counts it, the check finds it *dead-lettered*.
 
 use super::declarations::{supports, without_rule};
+use super::errors::ERRORS_OF_OTHERS;
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::value::{Row, Value};
 use crate::change::edits::reading::editable::{Editable, free};
 use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::message_ids::identity;
-use crate::change::edits::reading::words::mentions;
+use crate::change::edits::reading::words::{action, is_inline, mentions};
+use crate::change::edits::writing::blocks::{indented, replaced, with_block};
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Pass, Trace, run};
-use crate::language::outline::{Block, Splice};
+use crate::language::outline::{Block, Body, Splice};
 use crate::model::program::part::Part;
 use crate::model::program::product::Clause;
 use crate::model::program::{Exhausted, FaultKind, QueueSchema, Relation, Request, TriggerKind};
@@ -22,32 +24,89 @@ const DELIVERIES_MAX: u32 = 5;
 
 /// Gives each queue with a poison message a delivery limit and a dead-letter queue.
 pub fn dead_letter(editable: &Editable<'_>) -> Vec<String> {
+    let poisoned = poisoned_queues(editable, Clause::Attempts).into_iter();
+    editable.texts(
+        poisoned
+            .map(|(line, schema)| with_dead_letters(editable, line, schema, &format!(" attempts {DELIVERIES_MAX}"))),
+    )
+}
+
+/// Where the product counts no deliveries, the receiver itself moves a message that it must refuse to a dead-letter queue.
+pub fn reject_poison(editable: &Editable<'_>) -> Vec<String> {
+    let (bodies, mut poisoned) = (editable.bodies(), poisoned_queues(editable, Clause::NackDead));
+    poisoned.retain(|(_, schema)| !supports(editable, schema, Clause::Attempts));
+    editable.texts(poisoned.into_iter().filter_map(|(line, schema)| {
+        let mut splices = with_dead_letters(editable, line, schema, "");
+        let receives =
+            |body: &&Body<'_>| body.is_outermost() && body.message().is_some_and(|(queue, _)| *queue == *schema.name);
+        for body in bodies.iter().filter(receives) {
+            splices.extend(rejecting(editable, body)?);
+        }
+        Some(splices)
+    }))
+}
+
+/// The branch in which a receiver gives its message up rejects it. Without such a branch, an error that the message itself causes does.
+fn rejecting(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
+    let (_, message) = body.message().filter(|_| !body.takes_batch())?;
+    let reject = format!("nack {message} dead");
+    let mut branches = editable.lines_run_by(body.trigger);
+    branches.retain(|line| !editable.path_to(line.line).iter().any(|owner| owner.is("on")));
+    let given_up = Vec::from_iter(branches.into_iter().filter_map(|line| match action(line) {
+        [verb, _] if verb.is("nack") => Some(editable.appended(action(line), " dead")),
+        [verb] if verb.is("fail") && is_inline(line) => Some(with_block(editable, line, &format!("{reject}\ndone"))),
+        [verb] if verb.is("fail") => {
+            let place = editable.lines(line);
+            Some((
+                place.clone(),
+                editable
+                    .new_lines(place.start, place.start, &format!("{reject}\ndone"))
+                    .1,
+            ))
+        }
+        _ => None,
+    }));
+    if !given_up.is_empty() {
+        return Some(given_up);
+    }
+
+    let rollback = if editable.block_runs(body.trigger, StepFacts::begins) {
+        "rollback\n  "
+    } else {
+        ""
+    };
+    let work = indented(editable, &body.statements)?;
+    let guarded = format!("try\n{work}\non {ERRORS_OF_OTHERS} fail\non error\n  {rollback}{reject}");
+    Some(vec![replaced(editable, &body.statements, &guarded)?])
+}
+
+/// The queues with a poison message whose product has dead letters and this clause, each with its line.
+fn poisoned_queues<'e>(editable: &'e Editable<'_>, clause: Clause) -> Vec<(&'e Block<'e>, &'e QueueSchema)> {
     let program = &editable.scenario.program;
     // A refusal can stand for a bad message. After another fault a sound message fails, and has a better cure.
     let mut refusals = editable.scenario.bare_faults();
     refusals.retain(|fault| fault.kind() == FaultKind::Refuse);
     let trace = LazyCell::new(|| run(program, &refusals, REPAIR_EVENTS));
 
-    let mut changes = Vec::new();
+    let mut poisoned = Vec::new();
     for (queue, schema) in (0..).zip(&program.queues) {
-        if can_get_limit(editable, queue, schema) && has_poison_message(editable, &trace, queue) {
-            let line = editable.declaration(Part::Queue(queue));
-            changes.extend(line.map(|line| with_limit(editable, line, schema)));
+        let has_clauses = [Clause::Dead, clause]
+            .into_iter()
+            .all(|own| supports(editable, schema, own));
+        if has_clauses && can_give_up(editable, queue, schema) && has_poison_message(editable, &trace, queue) {
+            poisoned.extend(editable.declaration(Part::Queue(queue)).map(|line| (line, schema)));
         }
     }
-    editable.texts(changes)
+    poisoned
 }
 
 /// A receiver without any `ack` gets every message again, and needs that statement instead.
-fn can_get_limit(editable: &Editable<'_>, queue: u16, schema: &QueueSchema) -> bool {
+fn can_give_up(editable: &Editable<'_>, queue: u16, schema: &QueueSchema) -> bool {
     let mut receivers = editable
         .facts
         .iter()
         .filter(|block| matches!(block.kind, TriggerKind::Receive { queue: source, .. } if *source == queue));
-    schema.rules.attempts.is_none()
-        && supports(editable, schema, Clause::Attempts)
-        && supports(editable, schema, Clause::Dead)
-        && receivers.any(|receiver| receiver.steps.iter().any(StepFacts::acknowledges))
+    schema.rules.attempts.is_none() && receivers.any(|receiver| receiver.steps.iter().any(StepFacts::acknowledges))
 }
 
 fn has_poison_message(editable: &Editable<'_>, trace: &Trace, queue: u16) -> bool {
@@ -100,10 +159,10 @@ fn acknowledges(trace: &Trace, pass: &Pass) -> bool {
     })
 }
 
-fn with_limit(editable: &Editable<'_>, line: &Block<'_>, schema: &QueueSchema) -> Vec<Splice> {
-    let limit = format!(" attempts {DELIVERIES_MAX}");
+/// Gives a queue the words of a limit, and a dead-letter queue if it has none.
+fn with_dead_letters(editable: &Editable<'_>, line: &Block<'_>, schema: &QueueSchema, limit: &str) -> Vec<Splice> {
     if matches!(schema.exhausted, Exhausted::Dead(_)) {
-        return vec![editable.appended(&line.words, &limit)];
+        return vec![editable.appended(&line.words, limit)];
     }
 
     let dead = free(&format!("{}_dead", schema.name), |name| {

@@ -1,9 +1,10 @@
 //! Edits of error handlers.
 
 use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{does, statements};
 use crate::language::outline::{Block, Splice, Word, Words};
-use crate::model::program::{Instruction, Request};
+use crate::model::program::{Instruction, Relation, Request};
 
 /// Before a handler that swallows every error, another one lets the pass fail at those that a later attempt may not meet.
 /// A handler that only records the error ends with `fail`, as does one that names such errors.
@@ -22,6 +23,9 @@ pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
 /// The classes of errors that can be gone at the next attempt, and that no statement raises by itself.
 const PASSING_ERRORS: [&str; 3] = ["refused", "unreachable", "timeout"];
 
+/// The same, with those that another transaction causes.
+pub(super) const ERRORS_OF_OTHERS: &str = "refused, unreachable, timeout, deadlock, serialization";
+
 /// A handler that names only passing errors, and drops the item for them, ends with `fail` instead. A log row stays.
 fn raised_instead(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Splice> {
     let is_class = |word: &&Word<'_>| word.text == "," || PASSING_ERRORS.contains(&word.text);
@@ -34,7 +38,7 @@ fn raised_instead(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Splice
     let place = editable.lines(handler);
     let drops = |words: &[Word<'_>]| ["ack", "done", "continue"].iter().any(|verb| words.begins(verb));
     match handler.children.last() {
-        Some(note) if does(note, &["insert"]) => {
+        Some(note) if does(note, &["insert", "call"]) => {
             Some(editable.new_lines(place.end, editable.lines(note).start, "fail"))
         }
         _ if (action.is_empty() || drops(action)) && handler.children.iter().all(|line| drops(&line.words)) => {
@@ -71,7 +75,7 @@ fn raised(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Splice> {
     let place = editable.lines(handler);
     let is_swallowed = swallows(editable, handler);
     if let Some(note) = handler.children.last()
-        && (is_swallowed && does(note, &["insert"]) || goes_on_as_after_success(editable, handler))
+        && (is_swallowed && does(note, &["insert", "call"]) || goes_on_as_after_success(editable, handler))
     {
         return Some(editable.new_lines(place.end, editable.lines(note).start, "fail"));
     }
@@ -85,15 +89,35 @@ fn unmeant_errors(editable: &Editable<'_>, handler: &Block<'_>) -> &'static str 
     let guarded =
         statements(&bodies).find(|statement| statement.handlers.iter().any(|other| other.line == handler.line));
     match guarded.is_none_or(|guarded| editable.block_runs(guarded.block, |step| step.statement().is_some())) {
-        true => "refused, unreachable, timeout, deadlock, serialization",
+        true => ERRORS_OF_OTHERS,
         false => "refused, unreachable, timeout",
     }
 }
 
-/// True for a handler that leaves at most a log row, and asks for no retry.
+/// True for a handler that leaves at most a log row or a report, and asks for no retry.
 fn swallows(editable: &Editable<'_>, handler: &Block<'_>) -> bool {
-    let fails = editable.lines_run_by(handler).iter().any(|line| does(line, &["fail"]));
-    !fails && !editable.block_runs(handler, |step| step.is_work() || step.nacks() || step.commits())
+    let lines = editable.lines_run_by(handler);
+    let mut steps = lines.iter().flat_map(|line| editable.steps_at(line));
+    let reacts =
+        |step: &StepFacts<'_>| step.is_work() && !only_reports(editable, step) || step.nacks() || step.commits();
+    !lines.iter().any(|line| does(line, &["fail"])) && !steps.any(reacts)
+}
+
+/// True for the call of an outside party that hears only of errors, and that no promise counts.
+fn only_reports(editable: &Editable<'_>, step: &StepFacts<'_>) -> bool {
+    let [party @ Relation::Outside(_)] = step.targets()[..] else {
+        return false;
+    };
+    let mut usual = editable
+        .facts
+        .iter()
+        .flat_map(|block| &block.steps)
+        .filter(|other| other.is_usual);
+    let mut promises = editable.scenario.promises.iter();
+    !usual.any(|other| other.targets().contains(&party))
+        && !promises.any(|promise| {
+            promise.relations().contains(&party) || promise.unless.iter().any(|set| set.relation == party)
+        })
 }
 
 /// True for an `on error` that notes the error in a table, after which the pass writes to that table as if nothing had failed.

@@ -5,7 +5,9 @@ use crate::change::edits::reading::editable::{Editable, free};
 use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::reading::message_ids::identity;
 use crate::change::edits::reading::words::{action, does, encloses, is_about, lines_of, located, statements, table};
+use crate::change::edits::writing::blocks::{indented, replaced};
 use crate::change::edits::writing::borders::flattened;
+use crate::change::edits::writing::inbox_lines::consumer_name;
 use crate::change::edits::writing::inbox_lines::{inbox_insert, inbox_table};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
 
@@ -31,20 +33,6 @@ fn batch_loop<'b>(
     let is_over_batch =
         consumer.places[0].body().takes_batch() && body.owner.words.begins(&format!("for {message} in {batch}"));
     is_over_batch.then_some((consumer.source, batch, message))
-}
-
-/// The lines of these statements, one level deeper than the first one is now, without its own indentation.
-pub(super) fn indented(editable: &Editable<'_>, statements: &[Statement<'_>]) -> Option<String> {
-    let (first, last) = (statements.first()?, statements.last()?);
-    let indentation = &editable.text[first.lines.start..first.block.words.span().start];
-    let lines = editable.text[first.lines.start..last.lines.end].lines();
-    let lines = lines.map(|line| format!("  {}", line.strip_prefix(indentation).unwrap_or(line)));
-    Some(lines.collect::<Vec<_>>().join("\n"))
-}
-
-pub(super) fn replaced(editable: &Editable<'_>, statements: &[Statement<'_>], lines: &str) -> Option<Splice> {
-    let range = statements.first()?.lines.start..statements.last()?.lines.end;
-    Some((range.clone(), editable.new_lines(range.start, range.start, lines).1))
 }
 
 /// The statements of a loop before its acknowledgements.
@@ -81,7 +69,7 @@ fn with_inbox(editable: &Editable<'_>, body: &Body<'_>, key: &str) -> Option<Vec
     let work = begin
         .zip(commit)
         .map_or(Some(work(body)), |(begin, commit)| body.statements.get(begin..commit))?;
-    let insert = inbox_insert(&inbox, body.service.name(), key);
+    let insert = inbox_insert(&inbox, &consumer_name(editable, body)?, key);
     let is_new = free("is_new", |name| lines.iter().any(|line| line.words.has(name)));
     let guarded = format!(
         "{is_new} = {insert} on conflict do nothing returning message_id\nif {is_new}\n{}",

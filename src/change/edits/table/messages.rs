@@ -2,27 +2,15 @@
 
 use crate::base::value::Value;
 use crate::change::edits::reading::editable::{Editable, name_before_columns};
+use crate::change::edits::reading::requests::publishes;
 use crate::change::edits::reading::words::{action, does, name, resolved};
-use crate::language::outline::{Body, Splice, Word, Words};
+use crate::change::edits::writing::work_ids::{id_of_request, is_alone};
+use crate::language::outline::{Block, Body, Splice, Word, Words};
+use crate::model::program::value_flow::WorkIds;
 use crate::model::program::{CAUSE, OWN, Promise, PromiseKind, Relation};
 
-/// Makes an id from the fields of a `publish` and its old id.
-type NewId<'f> = dyn Fn(&[Word<'_>], &[Word<'_>]) -> Option<String> + 'f;
-
-/// The fields of each `publish` to a queue, or to a topic that has it.
-fn publishes<'e>(editable: &'e Editable<'e>, queue: &str) -> Vec<&'e [Word<'e>]> {
-    let mut topics = Vec::from_iter(editable.members("broker", "topic"));
-    topics.retain(|topic| topic.words.behind("to").is_some_and(|queues| queues.has(queue)));
-    let leads_there = |name: &str| name == queue || topics.iter().any(|topic| topic.name() == name);
-    let requests = editable
-        .service_blocks()
-        .filter(|block| does(block, &["publish"]))
-        .map(action);
-    requests
-        .filter(|request| name_before_columns(request).is_some_and(leads_there))
-        .filter_map(Words::inside)
-        .collect()
-}
+/// Makes an id from a `publish`, its fields and its old id.
+type NewId<'f> = dyn Fn(&Block<'_>, &[Word<'_>], String) -> Option<String> + 'f;
 
 /// The value of a field of a message or a call.
 pub(super) fn field<'w>(fields: &'w [Word<'w>], name: &str) -> Option<&'w [Word<'w>]> {
@@ -33,7 +21,7 @@ pub(super) fn field<'w>(fields: &'w [Word<'w>], name: &str) -> Option<&'w [Word<
 pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
     let ordered_by = editable.scenario.promises.iter().find_map(ordering_key);
     let grouped = editable.queues().flat_map(|(block, queue)| {
-        let sent = publishes(editable, block.name());
+        let sent = Vec::from_iter(publishes(editable, block.name()).into_iter().map(|(_, fields)| fields));
         let keyed = |fields: &&[Word<'_>]| {
             let value = editable
                 .code(field(fields, ordered_by?).or_else(|| field(fields, field_stored_in(editable, ordered_by?)?))?);
@@ -75,7 +63,7 @@ fn ordering_key(promise: &Promise) -> Option<&str> {
     Some(fields.last()?)
 }
 
-/// Different messages that share an id get ids of their own: with the value of another field, or new ones.
+/// Different messages that share an id get ids of their own: new ones, or with the name of their sender or the key of their cause.
 pub fn own_id(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::from_iter(editable.bodies().iter().filter_map(|body| id_of_retry(editable, body)));
     for (number, queue) in (0..).zip(&editable.scenario.program.queues) {
@@ -96,27 +84,46 @@ pub fn own_id(editable: &Editable<'_>) -> Vec<String> {
             ))
         });
         let Some((one, other)) = shared else { continue };
-        let sent = publishes(editable, &queue.name);
-        let with_id = |id: &NewId<'_>| -> Option<Vec<Splice>> {
-            let new = sent
-                .iter()
-                .map(|fields| field(fields, "id").and_then(|old| Some((old.span(), id(fields, old)?))));
-            new.collect()
-        };
-        changes.extend(with_id(&|_, old| {
-            (old.len() == 1 && old[0].text.starts_with('\'')).then(|| "fresh('message')".to_owned())
-        }));
-        for (name, _) in one.fields().filter(|(name, value)| other.get(name) != Some(value)) {
-            changes.extend(with_id(&|fields, old| {
-                Some(format!(
-                    "{} || '-' || {}",
-                    editable.code(old),
-                    editable.code(field(fields, name)?)
-                ))
-            }));
-        }
+        let differing = one.fields().filter(|(name, value)| other.get(name) != Some(value));
+        let ids = WorkIds::of(editable.scenario);
+        let keys = differing.filter(|(name, _)| ids.are_in_fields(Relation::Queue(number), &[(*name).clone()]));
+        changes.extend(other_ids(
+            editable,
+            &queue.name,
+            &Vec::from_iter(keys.map(|(name, _)| &**name)),
+        ));
     }
     editable.texts(changes)
+}
+
+/// The ways to give each `publish` to a queue another id. `keys` are the fields that identify the work.
+fn other_ids(editable: &Editable<'_>, queue: &str, keys: &[&str]) -> Vec<Vec<Splice>> {
+    let sent = publishes(editable, queue);
+    let lines = Vec::from_iter(sent.iter().map(|(line, _)| *line));
+    let with_id = |id: &NewId<'_>| -> Option<Vec<Splice>> {
+        let new = sent.iter().map(|(line, fields)| {
+            let old = field(fields, "id")?;
+            Some((old.span(), id(line, fields, editable.code(old))?))
+        });
+        new.collect()
+    };
+    let sender = |line: &Block<'_>| Some(editable.path_to(line.line).first()?.name());
+
+    let mut changes = Vec::new();
+    if lines.iter().any(|line| sender(line) != sender(lines[0])) {
+        changes.push(with_id(&|line, _, old| Some(format!("'{}-' || {old}", sender(line)?))));
+    }
+    for key in keys {
+        changes.push(with_id(&|_, fields, old| {
+            Some(format!("{old} || '-' || {}", editable.code(field(fields, key)?)))
+        }));
+    }
+    changes.push(with_id(&|line, _, old| {
+        let id = id_of_request(editable, line, is_alone(editable, line, &lines))?;
+        Some(format!("{old} || '-' || {id}"))
+    }));
+    changes.push(with_id(&|_, _, _| Some("fresh('message')".to_owned())));
+    changes.into_iter().flatten().collect()
 }
 
 /// A receiver sends its message to its own queue again, which would drop that retry by its id.

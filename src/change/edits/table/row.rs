@@ -15,6 +15,8 @@ pub struct Edit {
     /// It is combined with other edits only for a design that fails in one of these ways. Alone, it is always tried.
     pub cures: &'static [FindingKind],
     pub(crate) propose: Propose,
+    /// Makes it at each place that needs it, if it is a part of the textbook form.
+    pub(crate) everywhere: Option<fn(&Editable<'_>) -> String>,
     traits: &'static [EditTrait],
     moves: &'static [MovedPart],
     /// The names of the vetoes that apply to this edit alone.
@@ -84,6 +86,7 @@ impl Edit {
             role: EditRole::Own,
             cures: &[],
             propose,
+            everywhere: None,
             traits: &[],
             moves: &[],
             vetoes: &[],
@@ -96,6 +99,13 @@ impl Edit {
 
     pub(super) const fn in_role(self, role: EditRole) -> Edit {
         Edit { role, ..self }
+    }
+
+    pub(super) const fn in_textbook_form(self, everywhere: fn(&Editable<'_>) -> String) -> Edit {
+        Edit {
+            everywhere: Some(everywhere),
+            ..self
+        }
     }
 
     pub(super) const fn with_traits(self, traits: &'static [EditTrait]) -> Edit {

@@ -2,9 +2,7 @@
 
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::StepFacts;
-use crate::change::edits::reading::requests::is_request;
-use crate::change::edits::reading::words::{does, variable};
-use crate::language::outline::{Body, Splice, Statement, StatementKind};
+use crate::language::outline::{Body, Statement, StatementKind};
 use std::ops::Range;
 
 /// Lines, and the place where they go.
@@ -73,45 +71,4 @@ fn near_writes<'s>(statements: impl Iterator<Item = &'s Statement<'s>>) -> impl 
 
 fn is_mark(editable: &Editable<'_>, write: &Statement<'_>) -> bool {
     editable.steps_at(editable.unwrapped(write.block)).any(StepFacts::marks)
-}
-
-/// For each block in which writes and requests take turns: its service, and the text with all these requests behind the last write.
-pub fn with_requests_gathered(editable: &Editable<'_>) -> Vec<(String, String)> {
-    let bodies = editable.bodies();
-    let gathered = bodies.iter().filter_map(|body| {
-        let text = editable.spliced(gathering(editable, body)?);
-        Some((body.service.name().to_owned(), text))
-    });
-    gathered.collect()
-}
-
-/// `None` unless a write stands between two requests, and nothing else does: no result, handler or branch can then depend on their order.
-fn gathering(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
-    let sends = |statement: &Statement<'_>| statement.kind == StatementKind::Send || is_request(editable, statement);
-    let first = body.statements.iter().position(sends)?;
-    let last = body.statements.iter().rposition(sends)?;
-    let is_plain = |statement: &Statement<'_>| {
-        does(statement.block, &["insert", "update", "delete", "publish", "call"])
-            && statement.handlers.is_empty()
-            && variable(statement.block).is_none()
-    };
-    let span = &body.statements[first..=last];
-    let last_write = span
-        .iter()
-        .rposition(|statement| statement.kind == StatementKind::Write)?;
-    if !span.iter().all(is_plain) {
-        return None;
-    }
-
-    let early = span[..last_write]
-        .iter()
-        .filter(|statement| statement.kind != StatementKind::Write);
-    let moved: String = early
-        .clone()
-        .map(|request| &editable.text[request.lines.clone()])
-        .collect();
-    let mut splices = Vec::from_iter(early.map(|request| (request.lines.clone(), String::new())));
-    let behind = span[last_write].lines.end;
-    splices.push((behind..behind, moved));
-    Some(splices)
 }

@@ -1,59 +1,39 @@
 //! Edits that set a switch, so that the switch shows them and can take them back.
 
-use super::{Propose, loops, sequence, transactions};
-use crate::change::edits::read;
+use super::{Propose, loops, sequence, textbook, transactions};
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::words::{action, does, table};
+use crate::change::edits::reading::handler::Handler;
+use crate::change::edits::reading::outbox::outboxes;
+use crate::change::edits::reading::words::{action, does};
 use crate::change::edits::switches::{
-    AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to, with_joined_inbox, with_lasting_lock,
+    AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to, with_inbox, with_joined_inbox, with_lasting_lock,
 };
 use crate::change::edits::writing::borders::{with_rollbacks, with_transactions_in_caller};
-use crate::language::outline::{Body, Outline};
+use crate::change::edits::writing::work_ids::with_id_passed;
+use crate::language::outline::Block;
 
-/// Stores the request in the transaction of the work; a relay sends it.
+/// Stores a request, or all requests of a handler, in the transaction of the work; a relay sends them.
 pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
-    let mut texts = set_to(editable, SwitchKind::Outbox, ON);
-    // The switch takes only requests that follow each other, and its transaction must not span another one.
-    for (service, text) in sequence::with_requests_gathered(editable) {
-        let Some(scenario) = read(&text) else { continue };
-        let gathered = Editable::new(&text, &scenario);
-        let Some(block) = gathered.declared("service").find(|block| block.name() == service) else {
-            continue;
-        };
-        let unchanged = &text[gathered.lines(block)];
-        let stored = set_to(&gathered, SwitchKind::Outbox, ON).into_iter();
-        texts.extend(stored.filter(|edited| !edited.contains(unchanged)));
-    }
-    let split = blocks_with_two_outboxes(editable.text);
-    texts.retain(|edited| blocks_with_two_outboxes(edited) <= split);
-    texts
-}
-
-/// With an outbox and a relay for each request, the later request no longer waits for the earlier one.
-fn blocks_with_two_outboxes(text: &str) -> usize {
-    let outline = Outline::new(text);
-    let has_two = |body: &&Body<'_>| {
-        let inserts = body
-            .statements
-            .iter()
-            .filter(|statement| does(statement.block, &["insert"]));
-        let mut outboxes = inserts
-            .filter_map(|insert| table(action(insert.block)))
-            .filter(|name| name.starts_with("outbox"));
-        outboxes
-            .next()
-            .is_some_and(|first| outboxes.any(|other| other != first))
-    };
-    outline.bodies().iter().filter(has_two).count()
+    let of_handlers = editable
+        .triggers()
+        .filter_map(|trigger| textbook::with_outbox(editable, trigger));
+    of_handlers.chain(set_to(editable, SwitchKind::Outbox, ON)).collect()
 }
 
 /// Stores the message id in the transaction of the work.
 pub fn inbox(editable: &Editable<'_>) -> Vec<String> {
-    [
-        set_to(editable, SwitchKind::Inbox, SAME),
-        through_methods(editable, loops::inbox_for_each),
-    ]
-    .concat()
+    let with_new_id = editable.triggers().filter_map(|trigger| {
+        let handler = Handler::at(editable, trigger)?;
+        editable.then(&with_id_passed(editable, trigger)?, |passed| {
+            with_inbox(passed, handler.find(passed)?)
+        })
+    });
+    let of_batches = through_methods(editable, loops::inbox_for_each);
+    set_to(editable, SwitchKind::Inbox, SAME)
+        .into_iter()
+        .chain(with_new_id)
+        .chain(of_batches)
+        .collect()
 }
 
 pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
@@ -81,8 +61,24 @@ pub fn mark_after_sending(editable: &Editable<'_>) -> Vec<String> {
     .concat()
 }
 
+/// A relay with several routes marks early on one of them, so that it loses no other request.
 pub fn mark_before_sending(editable: &Editable<'_>) -> Vec<String> {
-    set_to(editable, SwitchKind::Mark, BEFORE)
+    let mut texts = set_to(editable, SwitchKind::Mark, BEFORE);
+    for outbox in outboxes(editable) {
+        let is_mark = |line: &&Block<'_>| editable.changes_rows_of(line, outbox.name);
+        let Some(mark) = outbox.relay().trigger.descendants().into_iter().rfind(is_mark) else {
+            continue;
+        };
+        let routes = outbox.routes().unwrap_or_default().into_iter();
+        let calls = routes
+            .filter_map(|route| route.branch.children.first())
+            .filter(|line| does(line, &["call"]));
+        texts.extend(editable.each(calls.map(|call| {
+            let start = editable.lines(call).start;
+            editable.new_lines(start, start, &editable.code(action(mark)))
+        })));
+    }
+    texts
 }
 
 /// The switch covers only rows that are changed later. `lock_any_read` covers other rows that a decision depends on.

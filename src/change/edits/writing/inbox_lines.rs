@@ -1,7 +1,7 @@
 //! The lines that store the id of a message, and end the pass for a known one.
 
 use crate::change::edits::reading::editable::{Editable, tables};
-use crate::change::edits::reading::words::{action, does, lookup_condition};
+use crate::change::edits::reading::words::{action, does, lookup_condition, name};
 use crate::language::outline::{Block, Body, Splice, WordKind};
 
 pub const INBOX_COLUMNS: &str = "(consumer text, message_id text, unique (consumer, message_id))";
@@ -19,6 +19,22 @@ pub fn inbox_table(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_
 
 /// The column list of the insert into a new inbox. Other code recognises that insert by this text.
 pub const INBOX_INSERT: &str = "(consumer, message_id) values";
+
+/// The name under which a block stores its ids: that of its service and, if that has several inputs, its queue or handler.
+/// Messages of different queues can have the same id.
+pub fn consumer_name(editable: &Editable<'_>, body: &Body<'_>) -> Option<String> {
+    let members = body.service.children.iter();
+    let inputs =
+        members.filter(|member| member.is("receive") || member.is("handle") && editable.is_called_again(member));
+    Some(match inputs.count() {
+        ..=1 => body.service.name().to_owned(),
+        _ => format!(
+            "{}.{}",
+            body.service.name(),
+            name(&editable.trigger_of(body.trigger)?.words[1..])?
+        ),
+    })
+}
 
 pub fn inbox_insert(table: &str, consumer: &str, key: &str) -> String {
     format!("insert into {table} {INBOX_INSERT} ('{consumer}', :{key}::text)")

@@ -60,12 +60,7 @@ impl Assignments {
     /// `path` has the keys of a field within the JSON of the column.
     pub fn origins(&self, program: &Program, relation: Relation, column: &Name, path: &[Name]) -> Origins {
         let field = path.iter().fold(holder_of(program, relation, column), field_of);
-        let (mut holders, mut open) = (BTreeSet::from([field.clone()]), vec![field]);
-        while let Some(holder) = open.pop().filter(|_| holders.len() < HOLDERS_MAX) {
-            let sources = self.sources_of(&holder).into_iter();
-            open.extend(sources.filter(|source| source.levels() <= FIELD_LEVELS && holders.insert(source.clone())));
-        }
-
+        let mut holders = self.ways_to(vec![field]);
         let is_counted = holders.iter().any(|holder| self.counters.contains(holder));
         let is_written_out = !is_counted && holders.iter().any(|holder| self.is_written_out(holder));
         holders.retain(is_place);
@@ -73,6 +68,17 @@ impl Assignments {
             holders,
             is_written_out,
         }
+    }
+
+    /// These holders, and all from which a value flows into them.
+    pub(super) fn ways_to(&self, mut open: Vec<Holder>) -> BTreeSet<Holder> {
+        let mut holders = BTreeSet::new();
+        holders.extend(open.iter().cloned());
+        while let Some(holder) = open.pop().filter(|_| holders.len() < HOLDERS_MAX) {
+            let sources = self.sources_of(&holder).into_iter();
+            open.extend(sources.filter(|source| source.levels() <= FIELD_LEVELS && holders.insert(source.clone())));
+        }
+        holders
     }
 
     fn sources_of(&self, holder: &Holder) -> Vec<Holder> {
@@ -105,7 +111,7 @@ impl Origins {
     }
 }
 
-fn holder_of(program: &Program, relation: Relation, column: &Name) -> Holder {
+pub(super) fn holder_of(program: &Program, relation: Relation, column: &Name) -> Holder {
     let relation = relation.source();
     if let Relation::Queue(queue) = relation {
         return field_of(Holder::Messages(queue), column);
@@ -114,12 +120,12 @@ fn holder_of(program: &Program, relation: Relation, column: &Name) -> Holder {
     Holder::Column(relation, index.unwrap_or(u16::MAX))
 }
 
-fn field_of(row: Holder, name: &Name) -> Holder {
+pub(super) fn field_of(row: Holder, name: &Name) -> Holder {
     Holder::FieldOf(Box::new(row), name.clone())
 }
 
 /// False for a source that gives each of its uses a value of its own.
-fn is_place(holder: &Holder) -> bool {
+pub(super) fn is_place(holder: &Holder) -> bool {
     match holder {
         Holder::FieldOf(row, _) => is_place(row),
         Holder::Literal(_) | Holder::Clock | Holder::Uuid | Holder::Generator | Holder::Numbering => false,

@@ -4,7 +4,7 @@ use super::extent::Obstacle;
 use super::remainder::Remainder;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::words::{split_handler, whole_action};
-use crate::change::edits::switches::Removal;
+use crate::change::edits::writing::removal::Removal;
 use crate::language::outline::{Block, Splice, Statement, Words, statements};
 use crate::model::program::Service;
 use std::ops::Range;

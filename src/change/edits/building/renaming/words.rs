@@ -1,4 +1,4 @@
-//! Lets the words follow a renaming that are no parts: the consumer of an inbox and, in a built system, the fields.
+//! Lets the words follow a renaming that are no parts: the consumer of an inbox, the target of an outbox row and, in a built system, the fields.
 //!
 //! The columns of a typed text stand for a real schema, so they stay.
 
@@ -6,6 +6,7 @@ use crate::change::edits::building::item::{Item, noun_of};
 use crate::change::edits::building::named::Named;
 use crate::change::edits::building::names::{self, BUILT_ID};
 use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::outbox::TARGET;
 use crate::change::edits::switches::with_set_aside_changed;
 use crate::language::outline::{Block, Outline, Word, WordKind, Words};
 use crate::model::program::part::Part;
@@ -18,20 +19,24 @@ const MESSAGE_ID: &str = "message_id";
 
 /// `text` has the new name already. `None` if no word follows.
 pub(super) fn following(text: &str, scenario: &Scenario, renamed: Named, old: &str) -> Option<String> {
+    let labelled = with_labels(text, old, renamed.name(&scenario.program));
     let changed = match renamed {
-        Named::Part(service @ Part::Service(_)) => with_consumer(text, old, service.name(&scenario.program)),
         Named::Part(part @ (Part::Table { .. } | Part::Queue(_))) if *scenario.id == *BUILT_ID => {
-            with_fields(&Editable::new(text, scenario), part.relation()?, old)?
+            let with_fields = with_fields(&Editable::new(&labelled, scenario), part.relation()?, old);
+            with_fields.unwrap_or(labelled)
         }
-        _ => return None,
+        _ => labelled,
     };
     (changed != text).then_some(changed)
 }
 
-fn with_consumer(text: &str, old: &str, new: &str) -> String {
-    let literal = format!("'{old}'");
+/// A label is the name, or has it beside a dot: `'Shop.packed'`, `'Billing.request'`.
+fn with_labels(text: &str, old: &str, new: &str) -> String {
     let changed = with_words(text, &|line, word| {
-        (word.text == literal && line.words.has(CONSUMER)).then(|| format!("'{new}'"))
+        let is_label = word.kind == WordKind::Text && (line.words.has(CONSUMER) || line.words.has(TARGET));
+        let parts = format!(".{}.", word.text.trim_matches('\''));
+        let renamed = parts.replace(&format!(".{old}."), &format!(".{new}."));
+        (is_label && renamed != parts).then(|| format!("'{}'", &renamed[1..renamed.len() - 1]))
     });
     if changed == text {
         return changed;

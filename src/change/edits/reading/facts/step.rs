@@ -106,6 +106,12 @@ impl<'p> StepFacts<'p> {
             .any(|table| self.program.short_relation_name(table).eq_ignore_ascii_case(name))
     }
 
+    /// True if a condition of its statement reads this column.
+    pub fn asks_for_column(&self, table: Relation, column: u16) -> bool {
+        self.statement()
+            .is_some_and(|statement| condition_columns(statement, table).contains(&column))
+    }
+
     /// True if a condition on this table reads a column that is in no unique key.
     pub fn asks_for_state_of(&self, name: &str) -> bool {
         self.selected_tables().into_iter().any(|table| {
@@ -254,16 +260,6 @@ impl<'p> StepFacts<'p> {
 
     pub fn counts(&self) -> bool {
         !self.counted_columns().is_empty()
-    }
-
-    /// The value that an upsert reads as `excluded.column`.
-    pub fn inserted_value(&self, excluded: &Expr) -> Option<&'p Expr> {
-        let (Expr::Column { column, .. }, Statement::Insert(insert)) = (excluded, self.statement()?.main()) else {
-            return None;
-        };
-        let width = self.program.table_schema(*self.targets().first()?)?.names.len() as u16;
-        let position = insert.columns.iter().position(|inserted| inserted + width == *column)?;
-        insert.rows.first()?.get(position)
     }
 
     /// The value of the program behind a `:variable` of its statement.

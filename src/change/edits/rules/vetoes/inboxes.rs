@@ -1,10 +1,12 @@
-//! Inboxes that take new work for a duplicate.
+//! Inboxes and keys that take new work for a duplicate.
 
 use crate::base::value::Name;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind, operands, terms};
-use crate::change::edits::reading::message_ids::is_message_id;
+use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind, operands};
 use crate::model::expression::{ErrorClass, Expr, Operator};
-use crate::model::program::{CAUSE, Instruction, PromiseKind, Relation, Request, TriggerKind};
+use crate::model::program::value_flow::WorkIds;
+use crate::model::program::{Instruction, Relation, Request, TriggerKind};
+use crate::model::sql::Statement;
+use std::cell::LazyCell;
 
 /// True for an insert into a table with the columns that the edit *inbox* writes.
 pub(super) fn is_inbox(step: &StepFacts<'_>, block: &BlockFacts<'_>) -> bool {
@@ -25,7 +27,32 @@ pub(super) fn drops_retry<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &
             .any(|other| other.targets().contains(&Relation::Queue(*queue)))
 }
 
-/// It stores an amount, a part of a promise's key, or the argument by which a handler finds its row. Different requests share those.
+/// Counts the inbox entries and idempotency keys that different work can share, such as a recipient or an account.
+pub(super) fn keys_of_other_work(blocks: &[BlockFacts<'_>]) -> usize {
+    let ids = LazyCell::new(|| WorkIds::of(blocks[0].scenario));
+    let is_shared = |step: &StepFacts<'_>, block: &BlockFacts<'_>| match step.request {
+        Request::Sql { parameters, .. } if is_inbox(step, block) => {
+            !ids.are_in_values(block.block.service, &Vec::from_iter(parameters))
+        }
+        Request::CallOutside { outside, fields } => {
+            let record = &block.scenario.program.outsides[usize::from(*outside)].record;
+            record.uniques.first().is_some_and(|key| {
+                let columns = key.columns.iter().map(|column| usize::from(*column));
+                let names = Vec::from_iter(columns.clone().map(|column| record.names[column].clone()));
+                let values = Vec::from_iter(columns.filter_map(|column| fields.get(column)));
+                !ids.are_in_fields(Relation::Outside(*outside), &names)
+                    && !ids.are_in_values(block.block.service, &values)
+            })
+        }
+        _ => false,
+    };
+    let counts = blocks
+        .iter()
+        .map(|block| block.steps.iter().filter(|step| is_shared(step, block)).count());
+    counts.sum()
+}
+
+/// A handler stores the argument by which it finds its row. Different requests about that row share it.
 pub(super) fn stores_no_id<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
     let Some(field) = step
         .parameter(&Expr::Parameter(0))
@@ -34,54 +61,22 @@ pub(super) fn stores_no_id<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: 
     else {
         return false;
     };
-    if block.is_handler() && finds_row_by(block, field) {
-        return true;
-    }
-    !is_message_id(field) && (is_amount(block, field) || is_part_of_key(block, field))
+    block.is_handler() && finds_row_by(block, field)
 }
 
 fn finds_row_by(block: &BlockFacts<'_>, field: &Name) -> bool {
-    let mut updates = block
+    let updates = block
         .steps
         .iter()
         .filter(|step| !step.tables_with(WriteKind::Update).is_empty());
-    updates.any(|update| sends_as_operand(block, update, field, &[Operator::Equal]))
-}
-
-fn is_amount(block: &BlockFacts<'_>, field: &Name) -> bool {
-    let assigned = block.code().filter_map(|(_, instruction)| match instruction {
-        Instruction::Set { value, .. } => Some(value),
-        _ => None,
+    let mut values = updates.flat_map(|update| {
+        let compared = operands(
+            update.statement().map_or_else(Vec::new, Statement::nested_exprs),
+            &[Operator::Equal],
+        );
+        compared.into_iter().filter_map(|operand| update.parameter(operand))
     });
-    let is_added_in_code = terms(assigned.collect())
-        .into_iter()
-        .any(|term| block.name_of(term) == Some(field));
-    is_added_in_code
-        || block
-            .steps
-            .iter()
-            .any(|step| sends_as_operand(block, step, field, &[Operator::Add, Operator::Subtract]))
-}
-
-/// True if a statement applies one of these operators to the field.
-fn sends_as_operand<'p>(block: &BlockFacts<'p>, step: &StepFacts<'p>, field: &Name, operators: &[Operator]) -> bool {
-    let Some(statement) = step.statement() else {
-        return false;
-    };
-    let mut values = operands(statement.nested_exprs(), operators)
-        .into_iter()
-        .filter_map(|operand| step.parameter(step.inserted_value(operand).unwrap_or(operand)));
     values.any(|value| block.name_of(value) == Some(field))
-}
-
-fn is_part_of_key(block: &BlockFacts<'_>, field: &Name) -> bool {
-    block.scenario.promises.iter().any(|promise| {
-        let (PromiseKind::Each { matching, .. } | PromiseKind::Agree { matching, .. }) = &promise.kind else {
-            return false;
-        };
-        let key = matching.fields_of(CAUSE);
-        key.len() > 1 && key.contains(&field)
-    })
 }
 
 /// It is committed before some of the work, or although the pass fails. The next delivery is then skipped.

@@ -1,20 +1,22 @@
 //! Messages that come too early, and requests that must not move to a relay.
 
 use crate::base::value::Value;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
+use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind, is_promised};
 use crate::model::expression::Expr;
 use crate::model::program::conditions::condition_columns;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Instruction, TriggerKind};
+use crate::model::program::{Instruction, Relation, TriggerKind};
 
-/// Where nothing runs the block again, a rollback leaves the message without its cause. Elsewhere a receiver that uses a changed table
-/// can arrive before the commit.
-pub(super) fn is_published_before_commit<'p>(
-    step: &StepFacts<'p>,
-    block: &BlockFacts<'p>,
-    all: &[BlockFacts<'p>],
-) -> bool {
-    if !step.publishes() || step.open_databases().next().is_none() {
+/// A request tells of what its open transaction writes, and that may never be committed. Where nothing runs the block again, each
+/// message in a transaction does. A poller sends committed rows while it locks them, unless a receiver needs what it has changed.
+pub(super) fn is_sent_before_commit<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, all: &[BlockFacts<'p>]) -> bool {
+    if !step.sends() || step.open_databases().next().is_none() {
+        return false;
+    }
+    if block.steps.iter().any(|write| is_news_of(step, write, block)) {
+        return true;
+    }
+    if !step.publishes() {
         return false;
     }
     if matches!(block.kind, TriggerKind::At { .. } | TriggerKind::Handle { .. }) {
@@ -23,6 +25,21 @@ pub(super) fn is_published_before_commit<'p>(
 
     let changed = block.uncommitted_at(step);
     steps_of_other_receivers(block, all).any(|other| changed.iter().any(|table| other.uses(*table)))
+}
+
+/// A message tells of all the work in its transaction. A call is itself work, and tells only of the rows that are inserted before it.
+fn is_news_of<'p>(request: &StepFacts<'p>, write: &StepFacts<'p>, block: &BlockFacts<'p>) -> bool {
+    let shares_transaction = write.writes()
+        && write
+            .transaction()
+            .is_some_and(|open| request.transactions.contains(&open));
+    let inserted = write.tables_with(WriteKind::Insert);
+    let is_counted = |table: &Relation| is_promised(block.scenario, block.scenario.program.short_relation_name(*table));
+    let is_inbox = (write.has_result || block.on_duplicate(write.pc).is_some()) && !inserted.iter().all(is_counted);
+    if !shares_transaction || !write.is_usual || is_inbox {
+        return false;
+    }
+    request.publishes() && !block.fetches_rows() || write.pc < request.pc && inserted.iter().any(is_counted)
 }
 
 /// An update behind a publish sets a state for which a receiver asks. That can arrive first, and then finds no work.

@@ -10,12 +10,12 @@ use crate::change::edits::offer::edited_services::EditedServices;
 use crate::change::edits::offer::service_cure::PartialResult;
 use crate::change::edits::offer::{Caveat, Offer, OfferKind};
 use crate::change::edits::reading::facts;
-use crate::change::edits::reading::message_ids::is_message_id;
 use crate::change::edits::rules::choices;
 use crate::change::edits::rules::shortlist::{self, OfferSlot, Shortlisted};
 use crate::change::edits::rules::{caveats, judgement, progress, vetoes};
 use crate::change::edits::table::{EditRole, EditTrait, Weaker};
 use crate::change::edits::writing::inbox_lines::stored_field;
+use crate::model::program::value_flow::is_message_id;
 use crate::model::program::{EffectCount, Party, Program, Promise, PromiseKind, Request, Service};
 use crate::search::{Assumption, CheckState, CrashOutcomes, DesignCheck, PointCount};
 
@@ -53,6 +53,7 @@ impl Findings {
             kind_in_copy: None,
             partial_result: None,
             services: EditedServices::default(),
+            is_textbook_form: offered.proposal.is_textbook_form,
             choice: None,
             answers_shown_failure: true,
             slow_lock: None,

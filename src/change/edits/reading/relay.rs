@@ -3,8 +3,8 @@
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::requests::calls_service;
-use crate::change::edits::reading::words::{action, does, table, variable};
-use crate::language::outline::{Block, Word, Words};
+use crate::change::edits::reading::words::{action, does, table, variable, whole_action};
+use crate::language::outline::{Block, Word, WordKind, Words};
 
 pub struct Relay<'d> {
     pub service: &'d Block<'d>,
@@ -13,9 +13,18 @@ pub struct Relay<'d> {
     /// The statement or the `follow` that gives the rows.
     pub source: &'d Block<'d>,
     /// The variable of one row.
-    row: &'d str,
+    pub row: &'d str,
     /// The lines that send a row. Never empty.
     pub sends: Vec<&'d Block<'d>>,
+}
+
+/// The branch of a relay for the rows of one target: `if row.target = 'placed'`.
+#[derive(Clone, Copy)]
+pub struct Route<'d> {
+    pub branch: &'d Block<'d>,
+    pub column: &'d str,
+    /// With its quotes.
+    pub value: &'d str,
 }
 
 /// Finds all relays, including consumers and handlers that send rows they have read.
@@ -56,6 +65,21 @@ impl<'d> Relay<'d> {
     pub fn is_standing(&self) -> bool {
         let is_any = |words: &[&str]| words.iter().any(|word| self.trigger.is(word));
         is_any(&["every", "follow", "start"]) || self.trigger.words.has("every")
+    }
+
+    /// The route on which one of its lines lies.
+    pub fn route(&self, editable: &'d Editable<'d>, send: &Block<'_>) -> Option<Route<'d>> {
+        editable.path_to(send.line).into_iter().find_map(|branch| {
+            let head = &branch.words[..branch.words.len() - whole_action(branch).len()];
+            match head.behind(&format!("if {} .", self.row))? {
+                [column, sign, value] if sign.is("=") && value.kind == WordKind::Text => Some(Route {
+                    branch,
+                    column: column.text,
+                    value: value.text,
+                }),
+                _ => None,
+            }
+        })
     }
 
     /// The request of one of its lines, with the values of an insert in place of the row's fields.

@@ -1,8 +1,8 @@
 //! Takes statements out of a text, and with them a table that nothing else uses.
 
-use super::record::is_set_aside;
 use crate::change::edits::reading::editable::{Editable, tables};
 use crate::change::edits::reading::words::mentions;
+use crate::change::edits::switches::is_set_aside;
 use crate::language::outline::{Block, Splice, Words};
 use std::ops::Range;
 
@@ -74,10 +74,16 @@ impl<'d> Removal<'d> {
             .filter(|member| member.words.begins(&set))
             .collect();
         gone.push(table);
-        let is_namesake = |block: &Block<'_>| block.is("table") || block.words.begins("create table");
         let is_gone = |block: &Block<'_>| self.is_cut(block) || gone.iter().any(|other| other.line == block.line);
-        let mut blocks = editable.blocks.iter().flat_map(Block::descendants);
-        let is_used = blocks.any(|block| mentions(&block.words, name) && !is_namesake(block) && !is_gone(block));
+        // Other databases can have a table of the same name.
+        let is_about_it = |owner: &Block<'_>, line: &Block<'_>| match owner.is("service") {
+            true => mentions(&owner.words, database.name()),
+            false => owner.line == database.line || mentions(&line.words, database.name()),
+        };
+        let is_used = editable.blocks.iter().any(|owner| {
+            let mut lines = owner.descendants().into_iter();
+            lines.any(|line| mentions(&line.words, name) && is_about_it(owner, line) && !is_gone(line))
+        });
         if !is_used && tables(database).count() > 1 && !is_set_aside(editable.text, name) {
             self.cuts.extend(gone.iter().map(|block| editable.lines(block)));
         }

@@ -1,0 +1,142 @@
+//! Puts requests into the outbox of their database, and takes them out again. Offers, the switch and *Remove* all do it here.
+//!
+//! A database has one outbox and one relay. A request becomes a row, which is inserted in the transaction of the work. With several
+//! targets, the row names its own, and the relay has a *route* for each. The outbox goes with its last request.
+//!
+//! | module | job |
+//! |---|---|
+//! | `rows` | the columns, inserts and routes for some requests |
+//! | `placing` | the place of each insert in its handler |
+//! | `new`, `joining` | the table and the relay: new ones, or those that are there |
+//! | `waiting` | the `waiting in` lines of the promises |
+//! | `leaving` | the way back |
+
+mod joining;
+mod leaving;
+mod new;
+mod placing;
+mod rows;
+mod waiting;
+
+pub(super) use leaving::sent_directly;
+
+use super::reading::editable::Editable;
+use super::reading::facts::{BlockFacts, StepFacts};
+use super::reading::handler::Handler;
+use super::reading::outbox::{Outbox, is_on_way_of, outboxes};
+use super::reading::relay::Relay;
+use super::reading::requests::{calls_service, is_one_way_call, target};
+use super::reading::words::{action, does, is_about};
+use super::writing::one_transaction::enclosed;
+use crate::base::sorting::SharedSort;
+use crate::language::is_valid;
+use crate::language::outline::Block;
+use rows::Rows;
+
+/// The lines of a pass that send, each once.
+fn sends_of<'d>(editable: &'d Editable<'d>, trigger: &'d Block<'d>) -> Vec<&'d Block<'d>> {
+    let mut lines = editable.lines_run_by(trigger);
+    lines.retain(|line| editable.steps_at(line).any(StepFacts::sends));
+    lines.sort_shared_by_key(|line| line.line);
+    lines.dedup_by_key(|line| line.line);
+    lines
+}
+
+/// The requests of a handler with a write that a relay could make. A poller has none: it sends what is stored.
+pub(super) fn direct_requests<'d>(
+    editable: &'d Editable<'d>,
+    relays: &[Relay<'d>],
+    trigger: &'d Block<'d>,
+) -> Vec<&'d Block<'d>> {
+    let writes = |line: &&Block<'_>| editable.steps_at(line).any(|step| step.is_usual && step.writes());
+    if editable.is_run_by(trigger, BlockFacts::fetches_rows) || !editable.pass_of(trigger).iter().any(writes) {
+        return Vec::new();
+    }
+    let mut requests = sends_of(editable, trigger);
+    requests.retain(|line| {
+        let is_one_way = !calls_service(editable, line) || is_one_way_call(editable, line);
+        let handles_error = editable.path_to(line.line).iter().any(|owner| owner.is("on"));
+        is_one_way && !handles_error && does(line, &["publish", "call"]) && !is_stored(editable, relays, line)
+    });
+    requests
+}
+
+/// True if the request is stored already: it sends a row that is then marked, or a relay sends it too if this attempt fails.
+fn is_stored<'d>(editable: &Editable<'d>, relays: &[Relay<'d>], send: &'d Block<'d>) -> bool {
+    let lines = editable.pass_of(send);
+    relays.iter().any(|relay| {
+        let writes_table = |line: &&Block<'_>| {
+            let is_that_database = editable
+                .database_at(relay.source)
+                .is_none_or(|own| editable.is_on(line, own));
+            editable.writes(line)
+                && is_about(action(line), relay.table)
+                && is_that_database
+                && is_on_way_of(editable, send, line)
+        };
+        let of_relay = editable.lines_run_by(relay.trigger);
+        if of_relay.iter().any(|line| line.line == send.line) {
+            return lines.iter().skip_while(|line| line.line != send.line).any(writes_table);
+        }
+        let has_target = |relayed: &&Block<'d>| target(editable, relayed) == target(editable, send);
+        lines.iter().any(writes_table) && relay.sends.iter().any(has_target)
+    })
+}
+
+/// Returns the text in which these requests of a trigger go through the outbox. They get a transaction if they are beside none.
+pub(super) fn stored<'d>(
+    editable: &'d Editable<'d>,
+    trigger: &'d Block<'d>,
+    requests: &[&'d Block<'d>],
+) -> Option<String> {
+    stored_in_transaction(editable, requests).or_else(|| stored_with_all_work(editable, trigger, requests))
+}
+
+/// The same, after all the work of the trigger has got one transaction.
+pub(super) fn stored_with_all_work<'d>(
+    editable: &'d Editable<'d>,
+    trigger: &'d Block<'d>,
+    requests: &[&'d Block<'d>],
+) -> Option<String> {
+    let is_chosen = |send: &Block<'_>| requests.iter().any(|request| request.line == send.line);
+    let choice = Vec::from_iter(sends_of(editable, trigger).into_iter().map(is_chosen));
+    let handler = Handler::at(editable, trigger)?;
+    editable.then(&enclosed(editable, trigger, requests)?, |enclosed| {
+        let sends = sends_of(enclosed, handler.find(enclosed)?).into_iter().zip(choice);
+        let requests = sends.filter_map(|(send, is_chosen)| is_chosen.then_some(send));
+        stored_in_transaction(enclosed, &Vec::from_iter(requests))
+    })
+}
+
+fn stored_in_transaction<'d>(editable: &'d Editable<'d>, requests: &[&'d Block<'d>]) -> Option<String> {
+    let bodies = editable.bodies();
+    let (service, owner) = match editable.path_to(requests.first()?.line)[..] {
+        [service, .., owner, _] => (service, owner),
+        _ => return None,
+    };
+    let database = editable.database_of_work(bodies.iter().find(|body| body.owner.line == owner.line)?)?;
+    let places = placing::places(editable, &bodies, database, requests)?;
+
+    let text_with = |outbox: Option<&Outbox<'d>>| {
+        let name = outbox.map_or_else(
+            || editable.free_table(places[0].body, database, "outbox"),
+            |own| own.name.to_owned(),
+        );
+        let rows = Rows::of(editable, (&name, outbox), requests)?;
+        let mut splices = placing::with_inserts(editable, &places, &rows)?;
+        splices.extend(match outbox {
+            Some(outbox) => joining::extended(editable, &bodies, outbox, &rows)?,
+            None => new::outbox_and_relay(editable, (service, database), &rows)?,
+        });
+        // The condition of a promise may use a field that these requests lack.
+        let waiting = waiting::new_lines(editable, database, &rows);
+        let versions = [[splices.clone(), waiting].concat(), splices];
+        versions
+            .into_iter()
+            .map(|splices| editable.spliced(splices))
+            .find(|text| is_valid(text))
+    };
+    let mut present = outboxes(editable);
+    present.retain(|outbox| outbox.database.line == database.line);
+    present.iter().map(Some).chain([None]).find_map(text_with)
+}
