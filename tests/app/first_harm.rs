@@ -251,7 +251,7 @@ fn the_page_offers_a_stable_key_for_ten_parcels() {
 #[test]
 fn an_offer_names_its_service() {
     let offer = cards(&with_first_offer(SAGA)).remove(0);
-    assert_eq!(offer.name, "Add an outbox to seat-service");
+    assert_eq!(offer.name, "Add an outbox to seat-service, add an inbox to trip-api");
     assert!(
         offer.sentence.starts_with("seat-service saves its request"),
         "{offer:?}"

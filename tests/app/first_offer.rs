@@ -1,4 +1,4 @@
-//! The first offer of *Fix it* answers the failure on the screen, and comes first. The expected results are model-labelled.
+//! The first offer of *Fix it* is for the whole design, and the next one for the failure on the screen. The expected results are model-labelled.
 
 use super::generated_systems::opened;
 use super::*;
@@ -9,6 +9,7 @@ const TWO_PARTIES: &str = include_str!("../fixtures/offers/two-parties.crash");
 const MAIL_FIRST: &str = include_str!("../fixtures/offers/mail-first.crash");
 const FOUR_BUILT: &str = include_str!("../fixtures/size/four-built.crash");
 const RIDES: &str = include_str!("../fixtures/size/rides.crash");
+const WHOLE_DESIGN: &str = "For the whole design: outbox + inbox + idempotency key";
 
 fn changes(model: &Model) -> ChangesView {
     model.result.changes_view(&model.session)
@@ -45,7 +46,7 @@ fn with_all_offers(text: &str) -> Model {
 }
 
 #[test]
-fn the_first_offer_is_for_the_service_that_has_crashed() {
+fn the_second_offer_is_for_the_service_that_has_crashed() {
     let cases = [
         ("Shop.insert-orders", "Add an outbox to Shop"),
         ("Warehouse.insert-parcels", "Add an inbox to Warehouse"),
@@ -58,35 +59,40 @@ fn the_first_offer_is_for_the_service_that_has_crashed() {
     for (step, name) in cases {
         let mut model = opened(&format!("{TWO_PARTIES}crash after {step}.1 restart 5s\n"));
         let headline = view(&model).verdict.sentence.clone();
-        let offer = with_first_offer(&mut model);
-        assert_eq!(offer.name, name);
+        with_first_offer(&mut model);
+        wait_for_all_offers(&mut model);
+        assert_eq!(names(&model), [WHOLE_DESIGN, name]);
 
-        update(&mut model, ResultMessage::TakeChange(0));
+        update(&mut model, ResultMessage::TakeChange(1));
         assert_ne!(view(&model).verdict.sentence, headline, "{step}");
     }
 }
 
 #[test]
-fn a_mail_that_goes_out_twice_gets_its_choice_before_the_cures_of_other_services() {
+fn a_mail_that_goes_out_twice_gets_its_choice_below_the_cure_of_all_else() {
     let model = with_all_offers(MAIL_FIRST);
     let ChangesView { list, remark, .. } = changes(&model);
-    assert_eq!(list[0].name, "Accept that a mail can go out twice");
-    assert!(list[0].only_way.ends_with("there is no third way."), "{:?}", list[0]);
-    assert_eq!(list[0].progress, "CrmSync can still call CRM twice.");
-    assert_eq!(list[1].name, "Accept that a mail can be lost");
-    assert!(list[1].summary.outcome.contains("lose"), "{:?}", list[1]);
-    assert_eq!(list[2].name, "Give the call to CRM an idempotency key");
+    assert_eq!(list[0].name, "Give the call to CRM an idempotency key");
+    assert!(
+        list[0].progress.ends_with("can still send a mail twice."),
+        "{:?}",
+        list[0]
+    );
+    assert_eq!(list[1].name, "Accept that a mail can go out twice");
+    assert!(list[1].only_way.ends_with("there is no third way."), "{:?}", list[1]);
+    assert_eq!(list[1].progress, "CrmSync can still call CRM twice.");
+    assert_eq!(list[2].name, "Accept that a mail can be lost");
+    assert!(list[2].summary.outcome.contains("lose"), "{:?}", list[2]);
 
-    assert_eq!((&*list[1].only_way, &*remark), ("", ""));
+    assert_eq!((&*list[2].only_way, &*remark), ("", ""));
     let folded = Vec::from_iter(list.iter().map(|change| change.is_folded));
     assert_eq!(folded, [false, false, false, true, true]);
 }
 
 #[test]
 fn the_choice_for_a_mail_weakens_no_other_promise_and_leads_on_to_green() {
-    let mut model = opened(MAIL_FIRST);
-    with_first_offer(&mut model);
-    update(&mut model, ResultMessage::TakeChange(0));
+    let mut model = with_all_offers(MAIL_FIRST);
+    update(&mut model, ResultMessage::TakeChange(1));
     assert!(model.session.text.contains("promise at least one mailer"));
     assert!(model.session.text.contains("promise one CRM"));
 
@@ -106,15 +112,14 @@ fn later_offers_join_below_the_first_and_name_all_that_is_left() {
 
     let list = changes(&model).list;
     assert_eq!(list[0].name, first.name);
-    assert!(
-        list[0]
-            .progress
-            .ends_with("Also left: a second call to Stripe, a second mail."),
-        "{:?}",
-        list[0]
+    assert_eq!(
+        list[0].progress,
+        "BillingRelay can still send a mail twice. Everything else is mended."
     );
     assert!(
-        list.len() > 1 && list[1..].iter().all(|change| change.is_folded),
+        list[1]
+            .progress
+            .ends_with("Also left: a second call to Stripe, a second mail."),
         "{list:#?}"
     );
 }
@@ -141,8 +146,8 @@ fn the_first_offer_of_a_system_takes_less_than_a_quarter_of_its_search() {
 fn a_warning_says_its_fault_in_words() {
     let list = changes(&with_all_offers(MAIL_FIRST)).list;
     let worse = "Worse than the original if mailer refuses the call: an item is lost, which the promise allows.";
-    assert!(list[1].warnings.iter().any(|warning| warning == worse), "{:?}", list[1]);
-    assert!(list[1].costs.iter().all(|cost| !cost.starts_with("Worse")));
+    assert!(list[2].warnings.iter().any(|warning| warning == worse), "{:?}", list[2]);
+    assert!(list[2].costs.iter().all(|cost| !cost.starts_with("Worse")));
 }
 
 #[test]

@@ -10,3 +10,4 @@ pub(super) mod passes;
 pub(super) mod relay;
 pub(super) mod requests;
 pub(super) mod words;
+pub(super) mod work_id;

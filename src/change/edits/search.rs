@@ -10,6 +10,7 @@ pub(super) mod exploration;
 pub(super) mod findings;
 pub(super) mod remark;
 pub(super) mod sweeper;
+mod textbook_form;
 
 use super::design::candidate::{Candidate, Proposal};
 use super::design::swept::Swept;

@@ -28,6 +28,7 @@ mod version;
 
 use super::reading::editable::Editable;
 use super::writing::{fault_places, stated_results};
+use crate::language::outline::Block;
 
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
@@ -38,10 +39,10 @@ use version::Version;
 pub(super) use {
     ack::{FIRST, LAST},
     declarations::renewal,
-    inbox::{SAME, lacks_inbox, with_inbox, with_inbox_behind_begin},
+    inbox::{SAME, lacks_inbox, with_inbox_behind_begin},
     locks::WAIT,
     mark::{AFTER, BEFORE},
-    record::{is_set_aside, with_set_aside_changed, without_outdated_marks},
+    record::{with_set_aside_changed, without_outdated_marks},
     site::ON,
 };
 
@@ -146,6 +147,16 @@ pub(super) fn set_to(editable: &Editable<'_>, kind: SwitchKind, choice: &str) ->
     set_where(editable, kind, choice, |current| {
         kind != SwitchKind::Inbox || current == site::OFF
     })
+}
+
+/// Returns the text in which the consumer with this trigger has a new inbox, in the transaction of its work.
+pub(super) fn with_inbox<'d>(editable: &'d Editable<'d>, trigger: &Block<'_>) -> Option<String> {
+    let bodies = editable.bodies();
+    let sites = sites::sites(SwitchKind::Inbox, editable, &bodies);
+    let site = sites
+        .iter()
+        .find(|site| site.line == trigger.line && site.current == site::OFF)?;
+    site.changed(SAME)
 }
 
 /// Returns a text for each inbox that commits apart from its work, in which the two commit together.

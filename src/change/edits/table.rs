@@ -31,7 +31,7 @@ mod unique_index;
 
 pub(super) use promises::{Weaker, exactly_once_at, is_once_in_unread_queue, weakened, without_sentences};
 pub use row::{Edit, EditRole};
-pub(super) use row::{EditTrait, Propose};
+pub(super) use row::{EditTrait, Propose, ProposeInHandler};
 
 use crate::base::texts::{self, Language};
 use crate::model::program::FindingKind::{self, *};
@@ -47,10 +47,10 @@ pub static EDITS: [Edit; 44] = [
     Edit::new("outbox", switched::outbox)
         .against(&[Phantom, Lost, Stuck, WrongValue])
         .with_traits(&[AddsRelay, MayRepeat])
-        .in_textbook_form(textbook::outboxes),
+        .in_textbook_form(textbook::outbox),
     Edit::new("inbox", switched::inbox)
         .against(REPEATED)
-        .in_textbook_form(textbook::inboxes),
+        .in_textbook_form(textbook::inbox),
     Edit::new("inbox-key", inbox::key_by_consumer)
         .against(MISSING)
         .with_vetoes(&["lock-row-per-consumer"]),
@@ -92,7 +92,7 @@ pub static EDITS: [Edit; 44] = [
         .against(&[Duplicate])
         .in_role(EditRole::Assumption)
         .with_traits(&[Absorbs, GivesKey])
-        .in_textbook_form(textbook::keys),
+        .in_textbook_form(textbook::key),
     Edit::new("deduplication", declarations::deduplication)
         .against(&[Duplicate])
         .in_role(EditRole::Assumption)
@@ -175,7 +175,7 @@ pub static EDITS: [Edit; 44] = [
     Edit::new("forward-status", statuses::forward_status)
         .against(&[Lost, Stuck, WrongValue, OutOfOrder, Phantom])
         .with_traits(&[GuardsWrite])
-        .in_textbook_form(statuses::forward_statuses),
+        .in_textbook_form(statuses::in_handler),
     Edit::new("reject-poison", dead_letters::reject_poison)
         .against(&[Blocked])
         .with_traits(&[Blunt]),

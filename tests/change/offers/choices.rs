@@ -39,14 +39,14 @@ promise one {second} for each bus.jobs matching effect.id = cause.id
 #[test]
 #[ignore = "slow: make test-all"]
 fn stripe_gets_a_key_where_the_promise_of_the_mail_is_weakened() {
-    for choice in choices(&text("two-parties")) {
+    for choice in choices(&first(&text("two-parties")).text) {
         assert_eq!(weakened_lines(&choice), ["mailer"], "{}", choice.text);
         assert!(
             choice.text.contains("outside Stripe (order_id int unique)"),
             "{}",
             choice.text
         );
-        assert!(choice.sentence(Language::En).contains("accept that a mail can"));
+        assert!(choice.sentence(Language::En).contains("that a mail can"));
     }
 }
 

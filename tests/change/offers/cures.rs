@@ -54,7 +54,7 @@ fn the_cure_of_the_report_comes_first() {
         ("../public-reports/internal-queue-outlasts-visibility", &["fetch-one"]),
         ("retry-without-key", &["idempotency-key"]),
         ("write-in-own-handler", &["one-transaction"]),
-        ("publish-before-state", &["send-after-commit"]),
+        ("publish-before-state", &["outbox", "idempotency-key"]),
         ("publish-before-commit", &["outbox", "inbox", "more-attempts"]),
         ("transaction-in-branch", &["lock-rows"]),
         ("error-swallowed-in-handler", &["raise-error"]),
@@ -97,7 +97,7 @@ fn more_attempts_come_only_with_the_cure_of_a_failure_that_needs_no_fault() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn thirty_orders_get_the_offers_of_one_with_exact_counts() {
-    let [repair, partial] = &offers_for("thirty-orders")[..] else {
+    let [repair, partial] = &offers(&(text("thirty-orders") + "crash after Shop.insert-orders.1\n"))[..] else {
         panic!("two offers")
     };
     assert_eq!(
@@ -119,7 +119,7 @@ fn thirty_orders_get_the_offers_of_one_with_exact_counts() {
 fn four_services_do_not_use_up_the_search() {
     let (_, out) = command(&["repair"], &fixture("../offers/four-services"));
     assert!(
-        out.contains("Partial fix: outbox") && !out.contains("reached its limit"),
+        out.contains("1.  Repair: outbox + inbox") && !out.contains("reached its limit"),
         "{out}"
     );
 }

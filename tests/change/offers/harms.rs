@@ -44,19 +44,26 @@ fn no_offer_moves_a_request_across_a_branch_that_ends_the_pass() {
 }
 
 #[test]
-fn an_inbox_that_would_drop_a_second_event_is_not_offered() {
+fn an_inbox_drops_no_second_event_of_an_item() {
     // The promise counts only the first event, and `order_id` is the first field of both.
     let text = "scenario s\ndatabase d\n  table log (order_id int, kind text)\nbroker b\n  queue q\nservice A\n  \
         at 0s publish q (order_id = 1, kind = 'placed')\n  at 1min publish q (order_id = 1, kind = 'paid')\nservice B on d\n  \
         receive q as m\n    insert into log (order_id, kind) values (:m.order_id, :m.kind)\n    ack m\n\
         promise one d.log where kind = 'placed' for each b.q where kind = 'placed' matching effect.order_id = cause.order_id\n";
-    let has_inbox = |text: &str| offers(text).iter().any(|offer| offer.edits == ["inbox"]);
-    assert!(!has_inbox(text));
-    assert!(has_inbox(&replaced(
-        text,
-        "order_id = 1, kind = 'paid'",
-        "order_id = 2, kind = 'paid'"
-    )));
+    let offer = first(text);
+    assert_eq!(
+        offer.text.matches("(id = fresh('message'), ").count(),
+        2,
+        "{}",
+        offer.text
+    );
+    assert!(offer.text.contains("('B', :m.id::text)"), "{}", offer.text);
+}
+
+#[test]
+fn a_call_leaves_through_an_outbox_before_its_handler_gets_an_inbox() {
+    let all = offers(&text("call-behind-insert"));
+    assert_eq!(Vec::from_iter(all.iter().map(named)), ["step outbox + inbox"]);
 }
 
 #[test]
@@ -149,8 +156,6 @@ pub const FORBIDDEN: &[(&str, &str)] = &[
     ("last-member-calls-hook", "perhaps-never"),
     // A refused refund could not be tried again, which "at most one" accepts.
     ("../public-reports/error-releases-refund-reservation", "stable-key"),
-    // The second article of an order would be dropped.
-    ("../public-reports/repeated-event-deducts-again", "inbox"),
     // Nobody can make a provider send its receipt later.
     ("../public-reports/receipt-before-provider-id", "number"),
     // The watchdog would not see the reservation.
@@ -163,7 +168,6 @@ pub const FORBIDDEN: &[(&str, &str)] = &[
     ("publish-behind-mail", "mark-after-sending"),
     ("poller-calls-in-transaction", "send-after-commit"),
     ("sequence-from-maximum", "unique-index"),
-    ("handler-returns-id", "inbox"),
     ("error-at-one-recipient", "raise-error"),
     ("audit-row-after-call", "perhaps-never"),
     ("cursor-passes-late-commit", "perhaps-never"),
@@ -352,8 +356,10 @@ fn an_inbox_stores_no_amount() {
     let with_id = text("upserts-in-one-batch");
     let without = replaced(&with_id, "request_id = 'r1', ", "");
     let without = replaced(&without, "request_id = 'r2', ", "");
-    let has_inbox = |text: &str| offers(text).iter().any(|offer| offer.edits.contains(&"inbox"));
-    assert_eq!([has_inbox(&with_id), has_inbox(&without)], [true, false]);
+    for (design, id) in [(with_id, ".request_id::text"), (without, ".id::text")] {
+        let text = with_edit(&design, "inbox").expect("an inbox").text;
+        assert!(text.contains(id), "{text}");
+    }
 }
 
 #[test]
@@ -380,7 +386,7 @@ fn no_offer_moves_the_time_of_an_input() {
 
 #[test]
 fn no_choice_gives_up_work_that_it_does_not_name() {
-    let all = offers(&text("slot-before-start"));
+    let all = offers(&first(&text("slot-before-start")).text.replace(" unique", ""));
     let twice = all.iter().find(|offer| offer.edits.contains(&"perhaps-twice"));
     assert!(
         twice.is_some_and(|offer| !offer.edits.contains(&"mark-before-sending")),
@@ -401,7 +407,6 @@ fn no_offer_has_a_change_that_does_harm_to_this_design() {
         ("poll-breaks-constraint", &["one-transaction"][..]),
         ("ack-on-one-branch", &["acknowledge-last"]),
         ("slow-work-behind-insert", &["inbox"]),
-        ("call-behind-insert", &["inbox"]),
         ("payout-times-out", &["send-after-commit", "reclaim"]),
         ("lock-row-and-mark", &["mark-after-sending", "mark-before-sending"]),
         ("failure-counted-in-handler", &["outbox"]),

@@ -79,6 +79,6 @@ fn an_id_is_not_made_of_the_body() {
 
 #[test]
 fn an_id_is_made_before_the_loop_that_retries() {
-    let text = only_offer(&textbook_input("id-made-in-a-loop"));
+    let text = repaired_by_command(&textbook_input("id-made-in-a-loop"), "Repair: stable key");
     assert!(text.contains("    new_id = fresh('msg')\n    repeat 3 times"), "{text}");
 }

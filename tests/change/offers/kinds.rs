@@ -274,7 +274,7 @@ fn steps_lead_from_the_dual_write_to_the_outbox_and_on_to_the_inbox() {
             "Mends Shop. Relay can still send a message to events twice.",
             "Nothing is lost now, but 1 crash point sends twice.",
             "It can end as “Duplicate” under other faults: lose request, lose reply, refuse request, other party down, connection cut.",
-            "In general: If the request cannot be stored, the work is rolled back with it. The relay sends later than the original, so other messages can come first. After a crash or a failure it sends all requests of a row again, and a row that always fails holds up the later ones."
+            "In general: If the request cannot be stored, the work is rolled back with it. The relay sends later than the original, so other messages can come first. After a crash or a failure it sends a row again, and a row that always fails holds up the later ones."
         ]
     );
     assert_eq!(offers[0].counts(Language::En), "4 of 5 → 7 of 8");
@@ -452,9 +452,9 @@ fn a_sibling_is_offered_where_no_edit_holds() {
 fn an_outbox_keeps_the_order_of_the_requests() {
     let (offers, _) = searched(CHECKOUT);
     let relayed = "
-      call card (order_id = row.order_id, amount = row.amount)
-      call mail (order_id = row.order_id, amount = row.amount2)
-      mark: ";
+    insert into outbox (target, order_id, amount) values ('card', 7, 50)
+    insert into outbox (target, order_id, amount) values ('mail', 7, 0)
+    commit";
     assert!(offers[0].text.contains(relayed), "{}", offers[0].text);
 }
 
@@ -516,10 +516,9 @@ fn a_text_that_saves_and_sends_nothing_is_not_offered() {
 fn a_design_that_holds_gets_no_offer_and_an_endless_one_a_reason() {
     assert_eq!(searched(preset("I2")), (vec![], String::new()));
     let endless = format!("{ACK_FIRST}service Clock\n  every 1s publish q (id = 8)\n");
-    assert_eq!(
-        searched(&endless),
-        (vec![], texts::offer_incomplete(Language::En).to_owned())
-    );
+    let tried = "Tried: acknowledge last, deduplication, inbox.";
+    let remark = format!("{} {tried}", texts::offer_incomplete(Language::En));
+    assert_eq!(searched(&endless), (vec![], remark));
 }
 
 #[test]

@@ -49,6 +49,13 @@ fn with_edit(text: &str, edit: &str) -> Option<Offer> {
     offers(text).into_iter().find(|offer| offer.edits.contains(&edit))
 }
 
+/// The text of the first offer of the command, which also mends a design that fails only in a trial.
+fn repaired_by_command(text: &str, heading: &str) -> String {
+    let (_, repaired, notes) = streams(&["repair", "--text=1"], text);
+    assert!(notes.starts_with(heading), "{notes}");
+    repaired
+}
+
 fn textbook_input(name: &str) -> String {
     fixture(&format!("../offers/textbook/{name}"))
 }

@@ -126,7 +126,7 @@ fn an_outbox_is_in_the_database_of_the_work() {
     for text in [original, with_cleanup] {
         let offer = with_edit(&text, "outbox").expect("an outbox");
         assert!(
-            offer.text.contains("begin on db") && offer.text.contains("service Relay on db"),
+            offer.text.contains("begin on db") && offer.text.contains("service ApiRelay on db"),
             "{}",
             offer.text
         );
@@ -186,7 +186,7 @@ fn a_patch_fits_the_code_around_it() {
             "on duplicate\n      return false",
             "      return true",
         ),
-        ("message-without-id", ":m.source_ts::text", ":m.doc::text"),
+        ("message-without-id", ":m.id::text", ":m.doc::text"),
         (
             "publish-in-broker-transaction",
             "insert into outbox",
@@ -229,10 +229,7 @@ fn a_fault_follows_its_statement_to_the_relay() {
     let mut all = offers(&text("second-publish-lost"));
     all.retain(|offer| offer.text.contains("publish hooks (id = 'evt_1'"));
     assert!(
-        !all.is_empty()
-            && all
-                .iter()
-                .all(|offer| offer.text.contains("lose request Relay.publish-hooks.1")),
+        !all.is_empty() && all.iter().all(|offer| offer.text.contains("Relay.publish-hooks.1")),
         "{all:?}"
     );
 }

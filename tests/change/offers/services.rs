@@ -6,7 +6,7 @@ use serde_json::Value;
 
 #[test]
 #[ignore = "slow: make test-all"]
-fn several_flaws_are_mended_along_the_way_of_the_item() {
+fn several_flaws_are_mended_at_once_up_to_an_unread_queue() {
     let (mut design, mut steps) = (text("several-flaws"), Vec::new());
     while let Some(offer) = offers(&design).into_iter().next() {
         steps.push((named(&offer), offer.caveats(Language::En).remove(0)));
@@ -14,19 +14,10 @@ fn several_flaws_are_mended_along_the_way_of_the_item() {
         assert!(steps.len() <= 4, "{steps:?}");
     }
     let names = Vec::from_iter(steps.iter().map(|(name, _)| name));
+    assert_eq!(names, ["step outbox + inbox + idempotency-key", "step receiver-inbox"]);
     assert_eq!(
-        names,
-        [
-            "step idempotency-key",
-            "step outbox + inbox",
-            "step outbox + inbox + idempotency-key",
-            "step receiver-inbox"
-        ]
-    );
-    assert_eq!(
-        steps[1].1,
-        "Mends Warehouse. WarehouseRelay can still send a message to events6 twice. \
-         Billing can still write a row of billing_rows twice. Also left: a second call to provider5."
+        steps[0].1,
+        "WarehouseRelay can still send a message to events6 twice. Everything else is mended."
     );
     assert_eq!(swept(&design).verdict(), Verdict::Healthy);
     assert!(!design.contains("promise at "), "{design}");
@@ -62,7 +53,7 @@ fn a_race_gets_its_lock_before_a_key_that_would_hide_it() {
 #[ignore = "slow: make test-all"]
 fn the_crash_of_the_text_may_be_at_another_service() {
     let crashed = text("several-flaws") + "crash after Billing.call-provider5.1\n";
-    let offer = first(&crashed);
+    let offer = &offers(&crashed)[1];
     assert_eq!(offer.kind, OfferKind::Step);
     assert!(offer.caveats(Language::En)[0].starts_with("Mends "), "{offer:?}");
 }
@@ -165,7 +156,7 @@ fn a_large_design_keeps_the_offer_of_its_copy_and_says_so() {
 }
 
 #[test]
-fn a_lesson_still_names_its_second_relay_by_number() {
+fn a_lesson_that_names_a_relay_by_number_still_opens() {
     let lesson = format!(
         "lesson relays\n  title en \"Relays\"\nstep second\n  run built\n  switch outbox:Warehouse on\n  \
          crash after Relay2.publish-events6.1\n  title en \"Twice\"\n  watch\n\n{}",

@@ -83,6 +83,22 @@ fn a_new_request_joins_the_outbox_of_an_earlier_release() {
 }
 
 #[test]
+fn rows_that_differ_only_in_their_target_are_no_copies() {
+    let design = replaced(SHOP, "WORK", &[PACK, SHIP, "ack m"].join("\n    "));
+    let mailed = replaced(
+        &first(&design).text,
+        "    commit\n    ack m",
+        "    commit\n    call mailer (order_id = m.order_id)\n    ack m",
+    );
+    let mailed = replaced(
+        &mailed,
+        "service Shop on",
+        "outside mailer (order_id int)\nservice Shop on",
+    ) + "promise at least one mailer for each shop.orders matching effect.order_id = cause.id\n";
+    assert_eq!(counts(&repaired(&mailed, "repair outbox")), [2, 2, 1]);
+}
+
+#[test]
 fn a_new_request_joins_an_outbox_that_was_typed() {
     let typed = "scenario typed
 database shop
@@ -137,7 +153,7 @@ fn branches_loops_and_exits_get_one_transaction() {
             &format!("  {PACK}"),
             &format!("  {SHIP}"),
             "else",
-            "  delete from parcels",
+            "  update parcels set order_id = 0 where order_id = :m.order_id",
             "ack m",
         ],
         &[
@@ -240,6 +256,6 @@ fn a_status_that_can_be_overtaken_only_moves_forward() {
 
 #[test]
 fn an_error_that_is_only_reported_is_passed_on() {
-    let text = repaired(&textbook_input("reported-and-dropped"), "repair raise-error");
+    let text = repaired_by_command(&textbook_input("reported-and-dropped"), "Repair: pass the error on");
     assert_has(&text, "      call errors (id = m.id)\n      fail\n");
 }

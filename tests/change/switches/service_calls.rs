@@ -22,7 +22,7 @@ fn the_outbox_ends_the_loss_and_the_inbox_the_duplicate() {
     let relayed = set(&direct, "outbox:Shop on");
     let guarded = set(&relayed, "inbox:Billing same-transaction");
     let after_saving = "crash after Shop.insert-orders.1 restart 5s\n";
-    let after_calling = "crash before Relay.mark.1 restart 5s\n";
+    let after_calling = "crash before ShopRelay.mark.1 restart 5s\n";
     assert_eq!(outcome(&(direct.clone() + after_saving)), "lost");
     assert_eq!(outcome(&(relayed + after_calling)), "duplicate");
     assert_eq!(outcome(&(guarded.clone() + after_calling)), "healthy");

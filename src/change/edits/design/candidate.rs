@@ -7,7 +7,6 @@ use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS}
 use crate::base::sorting::Inserting;
 use crate::base::value::Name;
 use crate::change::edits::read;
-use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::shares_transaction;
 use crate::change::edits::table::{EDITS, Edit, EditRole, EditTrait};
 use crate::engine::simulation::trace::Ended;
@@ -101,20 +100,6 @@ impl Proposal {
             setting: None,
             is_textbook_form: false,
         }
-    }
-
-    /// The textbook form of the original. `None` if it has that form.
-    pub fn textbook_form(original: &Candidate) -> Option<Proposal> {
-        let mut proposal = original.proposal.clone();
-        for (index, edit) in EDITS.iter().enumerate() {
-            let Some(everywhere) = edit.everywhere else { continue };
-            let text = everywhere(&Editable::new(&proposal.text, &*read(&proposal.text)?));
-            if text != proposal.text {
-                proposal = proposal.edited(original, index, text);
-            }
-        }
-        proposal.is_textbook_form = true;
-        (!proposal.edits.is_empty()).then_some(proposal)
     }
 
     /// The names of its edits, each once, in the order of the table.

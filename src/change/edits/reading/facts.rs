@@ -181,6 +181,14 @@ impl<'p> BlockFacts<'p> {
         &self.steps[self.steps.partition_point(|other| other.pc <= step.pc)..]
     }
 
+    /// The steps behind one, without those that only another branch runs.
+    pub fn after(&self, step: &StepFacts<'_>) -> impl Iterator<Item = &StepFacts<'p>> {
+        let reached = self.service.reached_from(step.pc, Ways::WithErrors, &|_| false);
+        self.behind(step)
+            .iter()
+            .filter(move |later| reached.contains(&later.pc))
+    }
+
     /// The instructions that can run from here on without an error.
     pub fn reached_from(&self, start: Pc) -> BTreeSet<Pc> {
         self.service.reached_from(start, Ways::WithoutErrors, &|_| false)
@@ -243,7 +251,7 @@ impl<'p> BlockFacts<'p> {
     /// True if it writes to a table before a call or `sleep` and again afterwards. Such a claim or lock row keeps rivals out.
     pub fn holds_row_during_work(&self, takes: WriteKind, releases: WriteKind) -> bool {
         self.steps.iter().filter(|step| step.is_slow()).any(|work| {
-            let released = Vec::from_iter(self.behind(work).iter().flat_map(|step| step.tables_with(releases)));
+            let released = Vec::from_iter(self.after(work).flat_map(|step| step.tables_with(releases)));
             self.before(work)
                 .iter()
                 .flat_map(|step| step.tables_with(takes))

@@ -1,12 +1,9 @@
-//! The values that identify a message, a call, or the row that a poller works on.
+//! The values that identify a message or a call.
 
-use super::consumer::Consumer;
-use super::editable::{Editable, tables};
-use super::facts::BlockFacts;
+use super::editable::Editable;
 use super::requests::parameters;
-use super::words::{mentions, resolved, table};
 use crate::base::value::Name;
-use crate::language::outline::{Block, Words};
+use crate::language::outline::Block;
 use crate::model::expression::{Expr, Slot};
 use crate::model::program::value_flow::{WorkIds, is_message_id};
 use crate::model::program::{CAUSE, EFFECT, Program, PromiseKind, Relation, Request, Scenario, Service, TriggerKind};
@@ -73,46 +70,6 @@ pub fn gets_work_id(editable: &Editable<'_>, trigger: &Block<'_>) -> bool {
         .any(|(sent, _)| **sent == *field);
     let value = Expr::Field(Box::new(Expr::Local(*message)), field.into());
     is_sent && WorkIds::of(editable.scenario).are_in_values(facts.block.service, &[&value])
-}
-
-/// The expression that identifies the work which a line is a part of: the key of a poller's row, or the id of the message or call.
-pub fn work_id_at(editable: &Editable<'_>, line: &Block<'_>) -> Option<String> {
-    if editable.is_run_by(line, BlockFacts::fetches_rows) {
-        return key_of_row(editable, line);
-    }
-    let (bodies, trigger) = (editable.bodies(), editable.trigger_of(line)?);
-    let [service, block, ..] = editable.path_to(line.line)[..] else {
-        return None;
-    };
-    let consumer = Consumer::of(editable, &bodies, service, trigger)?;
-    let place = consumer
-        .places
-        .iter()
-        .find(|place| place.body().trigger.line == block.line)?;
-    let is_known = place.has_id && !consumer.places[0].body().takes_batch() && gets_work_id(editable, trigger);
-    is_known.then(|| place.key.clone())
-}
-
-/// The primary key of the row in a loop. The prefix keeps it apart from the keys of other tables.
-fn key_of_row(editable: &Editable<'_>, line: &Block<'_>) -> Option<String> {
-    let each_row = editable.path_to(line.line).into_iter().rfind(|owner| owner.is("for"))?;
-    let rows = resolved(each_row.words.behind("in")?, &editable.pass_of(line));
-    let name = table(&rows[rows.iter().position(|word| !word.is("("))?..])?;
-    let service = *editable.path_to(line.line).first()?;
-    let databases = editable
-        .declared("database")
-        .filter(|own| mentions(&service.words, own.name()));
-    let (_, declaration) = databases
-        .flat_map(tables)
-        .find(|(other, _)| other.eq_ignore_ascii_case(name))?;
-    let columns = declaration.words.inside()?.items();
-    let key = columns.into_iter().find(|column| column[1..].has("primary key"))?;
-    let value = format!("{}.{}", each_row.name(), key[0].text);
-    Some(match (key.has("uuid"), editable.declared("database").count()) {
-        (true, _) => value,
-        (false, 1) => format!("'{name}-' || {value}"),
-        (false, _) => format!("'{}-{name}-' || {value}", service.name()),
-    })
 }
 
 /// The fields of the first `publish` that reaches a queue.

@@ -72,11 +72,14 @@ impl<'d> Relay<'d> {
         editable.path_to(send.line).into_iter().find_map(|branch| {
             let head = &branch.words[..branch.words.len() - whole_action(branch).len()];
             match head.behind(&format!("if {} .", self.row))? {
-                [column, sign, value] if sign.is("=") && value.kind == WordKind::Text => Some(Route {
-                    branch,
-                    column: column.text,
-                    value: value.text,
-                }),
+                // A followed change has the field `change`, which is no column.
+                [column, sign, value] if !column.is("change") && sign.is("=") && value.kind == WordKind::Text => {
+                    Some(Route {
+                        branch,
+                        column: column.text,
+                        value: value.text,
+                    })
+                }
                 _ => None,
             }
         })

@@ -7,7 +7,7 @@ use super::progress::answers_shown_failure;
 use super::witnesses::is_active;
 use crate::base::sorting::SharedSort;
 use crate::change::edits::design::swept::Swept;
-use crate::change::edits::offer::service_cure::{edited_service, spans_services};
+use crate::change::edits::offer::service_cure::edited_service;
 use crate::change::edits::table::EditRole;
 use crate::judge::verdict::Verdict;
 use crate::model::program::FaultKind;
@@ -35,7 +35,6 @@ pub(super) const AMONG_CHOICES: &[Preference] = &[
 
 /// The place where a fix helps decides first, and then how well it helps.
 pub(super) const AMONG_PARTIAL_FIXES: &[Preference] = &[
-    ("fix-of-one-service", one_service),
     ("fix-of-shown-failure", shown_failure),
     ("plain-flaw-assumes-nothing", plain_flaw_without_assumption),
     ("plain-flaw-with-short-locks", plain_flaw_with_short_locks),
@@ -83,10 +82,6 @@ fn no_assumption(_: &Swept, design: &Swept) -> PreferenceCost {
 
 fn holds_without_crash(_: &Swept, design: &Swept) -> PreferenceCost {
     avoid(design.fails_without_crash())
-}
-
-fn one_service(_: &Swept, design: &Swept) -> PreferenceCost {
-    avoid(spans_services(design.proposal()))
 }
 
 fn shown_failure(original: &Swept, design: &Swept) -> PreferenceCost {

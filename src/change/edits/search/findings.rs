@@ -3,6 +3,7 @@
 mod offering;
 
 use super::exploration::{Exploration, is_within_reach};
+use super::textbook_form;
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::change::edits::design::candidate::{Candidate, Proposal};
@@ -60,9 +61,12 @@ impl Findings {
         };
         if scope != SearchScope::ShownFailure
             && !kinds.is_empty()
-            && let Some(textbook_form) = Proposal::textbook_form(&original.candidate)
+            && let Some(textbook_form) = textbook_form::of(&original.candidate)
         {
-            exploration.begin_with(textbook_form, scope == SearchScope::OwnSystem);
+            exploration.begin_with(
+                textbook_form,
+                scope == SearchScope::OwnSystem && !original.fails_without_crash(),
+            );
         }
         Findings {
             is_for_shown_failure: scope != SearchScope::Design,
@@ -209,9 +213,13 @@ impl Findings {
             offer.kind = OfferKind::Step;
         }
         if offer.kind == OfferKind::Repair {
-            // It replaces a partial fix of the same name.
+            // It replaces a partial fix of the same name, and a textbook form that it completes.
             let mut open = self.offers.split_off(self.settled);
-            open.retain(|known| known.kind_if_checked() != OfferKind::Step || known.edits != offer.edits);
+            let is_part =
+                |known: &Offer| known.is_textbook_form && known.edits.iter().all(|edit| offer.edits.contains(edit));
+            open.retain(|known| {
+                known.kind_if_checked() != OfferKind::Step || known.edits != offer.edits && !is_part(known)
+            });
             self.offers.append(&mut open);
             self.shortlist.retain(|other| match other {
                 Shortlisted::Edited(OfferSlot::PartialFix, design) => {

@@ -62,17 +62,7 @@ fn site<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>, number: usize) 
     Some(site.about(consumer.source).minor_if(calls))
 }
 
-/// Returns the text in which the consumer with this trigger has a new inbox, in the transaction of its work.
-pub fn with_inbox<'d>(editable: &'d Editable<'d>, trigger: &Block<'_>) -> Option<String> {
-    let bodies = editable.bodies();
-    let sites = super::sites::sites(SwitchKind::Inbox, editable, &bodies);
-    let site = sites
-        .iter()
-        .find(|site| site.line == trigger.line && site.current == OFF)?;
-    site.changed(SAME)
-}
-
-/// The same, if one transaction has all its writes. A request before that is repeated for a known message.
+/// Returns the text with a new inbox, if one transaction has all writes of the consumer. An earlier request is repeated for a known message.
 pub fn with_inbox_behind_begin<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>) -> Option<String> {
     behind_begin(editable, place_of_work(editable, consumer)?, StepFacts::writes)
 }

@@ -158,12 +158,6 @@ pub fn without_outdated_marks(before: &str, edited: &str) -> String {
     })
 }
 
-/// True if a line that some switch has set aside mentions this name.
-pub fn is_set_aside(text: &str, name: &str) -> bool {
-    let mut lines = text.lines().filter_map(|line| line.split_once(" removed] "));
-    lines.any(|(_, code)| code.contains(name))
-}
-
 /// Makes an edit in the lines that switches have set aside, so that it still holds when they return. The edit gets the text before
 /// each switch, and must keep the number of its lines.
 pub fn with_set_aside_changed(text: &str, edit: &dyn Fn(&str) -> Option<String>) -> String {

@@ -1,10 +1,14 @@
 //! A row of the table of edits: all that the search and its rules know about one edit.
 
 use crate::change::edits::reading::editable::Editable;
+use crate::language::outline::Block;
 use crate::model::program::FindingKind;
 
 /// Proposes texts in which one thing is changed.
 pub(crate) type Propose = fn(&Editable<'_>) -> Vec<String>;
+
+/// The same for one trigger, the best text first. There is none if the trigger does not need the edit.
+pub(crate) type ProposeInHandler = fn(&Editable<'_>, &Block<'_>) -> Vec<String>;
 
 /// A named change of a text.
 #[derive(Clone, Copy, Debug)]
@@ -15,8 +19,8 @@ pub struct Edit {
     /// It is combined with other edits only for a design that fails in one of these ways. Alone, it is always tried.
     pub cures: &'static [FindingKind],
     pub(crate) propose: Propose,
-    /// Makes it at each place that needs it, if it is a part of the textbook form.
-    pub(crate) everywhere: Option<fn(&Editable<'_>) -> String>,
+    /// Set if it is a part of the textbook form.
+    pub(crate) where_needed: Option<ProposeInHandler>,
     traits: &'static [EditTrait],
     moves: &'static [MovedPart],
     /// The names of the vetoes that apply to this edit alone.
@@ -86,7 +90,7 @@ impl Edit {
             role: EditRole::Own,
             cures: &[],
             propose,
-            everywhere: None,
+            where_needed: None,
             traits: &[],
             moves: &[],
             vetoes: &[],
@@ -101,9 +105,9 @@ impl Edit {
         Edit { role, ..self }
     }
 
-    pub(super) const fn in_textbook_form(self, everywhere: fn(&Editable<'_>) -> String) -> Edit {
+    pub(super) const fn in_textbook_form(self, propose: ProposeInHandler) -> Edit {
         Edit {
-            everywhere: Some(everywhere),
+            where_needed: Some(propose),
             ..self
         }
     }

@@ -5,7 +5,7 @@ use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::reading::outbox::outboxes;
 use crate::change::edits::reading::words::action;
-use crate::language::outline::{Splice, Words};
+use crate::language::outline::{Block, Splice, Words};
 use crate::model::expression::Expr;
 use crate::model::program::Relation;
 
@@ -39,27 +39,20 @@ pub fn forward_status(editable: &Editable<'_>) -> Vec<String> {
     editable.texts(changes)
 }
 
-/// Only for the updates whose block tells nobody of them. Nothing else makes the next status wait for such a one.
-pub fn forward_statuses(editable: &Editable<'_>) -> String {
-    let outboxes = outboxes(editable);
-    let inserts = Vec::from_iter(
-        outboxes
-            .iter()
-            .flat_map(|outbox| &outbox.inserts)
-            .map(|insert| insert.line),
-    );
+/// The same for one handler, if that tells nobody of its update. Nothing then makes the next status wait for it.
+pub fn in_handler(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     let mut updates = status_updates(editable);
-    updates.retain(|update| {
-        update
-            .block
-            .steps
+    updates.retain(|update| update.block.line() == trigger.line);
+    let is_stored = |step: &StepFacts<'_>| {
+        let mut inserts = outboxes(editable).into_iter().flat_map(|outbox| outbox.inserts);
+        inserts.any(|insert| insert.line == step.line)
+    };
+    updates.retain(|update| !update.block.steps.iter().any(|step| step.sends() || is_stored(step)));
+    editable.each(
+        updates
             .iter()
-            .all(|step| !step.sends() && !inserts.contains(&step.line))
-    });
-    let guards = updates
-        .iter()
-        .filter_map(|update| guard(editable, update, &histories(editable, update.place)));
-    editable.spliced(guards.collect())
+            .filter_map(|update| guard(editable, update, &histories(editable, update.place))),
+    )
 }
 
 /// Those of the receivers and of the handlers that can be called again.

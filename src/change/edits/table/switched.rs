@@ -16,7 +16,7 @@ use crate::language::outline::Block;
 pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
     let of_handlers = editable
         .triggers()
-        .filter_map(|trigger| textbook::with_outbox(editable, trigger));
+        .flat_map(|trigger| textbook::outbox(editable, trigger));
     of_handlers.chain(set_to(editable, SwitchKind::Outbox, ON)).collect()
 }
 

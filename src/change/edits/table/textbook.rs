@@ -1,10 +1,7 @@
-//! The *textbook form*: each handler does its inbox entry, its work and its outbox rows in one transaction, and each party that can take
-//! a key has one. A status that a message could overtake only moves forward.
-//!
-//! It is four edits, each made at all places that need it. A handler stays as it is where an edit would meet a veto.
+//! The edits of the textbook form, for one handler. Each returns the ways to make it, the best first, and none if it is not needed.
 
 use super::idempotency_keys::with_party_keyed;
-use super::switched;
+use super::loops::inbox_for_each;
 use crate::change::edits::outbox::{direct_requests, stored, stored_with_all_work};
 use crate::change::edits::reading::consumer::Consumer;
 use crate::change::edits::reading::editable::Editable;
@@ -12,7 +9,6 @@ use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::change::edits::reading::handler::Handler;
 use crate::change::edits::reading::relay::relays;
 use crate::change::edits::reading::words::{does, encloses};
-use crate::change::edits::rules::vetoes::forbids_text;
 use crate::change::edits::switches::{lacks_inbox, with_inbox, with_inbox_behind_begin};
 use crate::change::edits::writing::borders::{with_rollbacks, with_transactions_in_caller};
 use crate::change::edits::writing::keys::takes_no_key;
@@ -23,64 +19,50 @@ use crate::model::expression::Expr;
 use crate::model::program::{AssignTarget, EffectCount, Instruction, Pc, PromiseKind, Relation};
 use crate::model::sql::Statement;
 
-/// An edit of one trigger.
-type EditOfHandler = for<'d> fn(&'d Editable<'d>, &'d Block<'d>) -> Option<String>;
-
-pub fn outboxes(editable: &Editable<'_>) -> String {
-    in_each_handler(editable, with_outbox)
+/// Stores all requests of a handler or, if it must see the outcome of a call, its messages.
+pub fn outbox(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
+    let mut texts = with_requests_stored(editable, trigger);
+    if !direct_requests(editable, &relays(editable), trigger).is_empty()
+        && let Some(handler) = Handler::at(editable, trigger)
+        && let Some((text, scenario)) = with_transactions_in_caller(editable, trigger)
+    {
+        let hoisted = Editable::new(&text, &scenario);
+        texts.extend(
+            handler
+                .find(&hoisted)
+                .map_or_else(Vec::new, |own| with_requests_stored(&hoisted, own)),
+        );
+    }
+    texts.into_iter().map(|text| with_rollbacks(editable, text)).collect()
 }
 
-pub fn inboxes(editable: &Editable<'_>) -> String {
-    in_each_handler(editable, with_needed_inbox)
+fn with_requests_stored(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
+    let mut requests = direct_requests(editable, &relays(editable), trigger);
+    requests.retain(|request| !may_be_lost(editable, request));
+    let messages = Vec::from_iter(requests.iter().copied().filter(|line| does(line, &["publish"])));
+    let mut choices = vec![requests, messages];
+    choices.dedup_by_key(|choice| choice.len());
+    choices.retain(|choice| !choice.is_empty());
+    let text = |choice: &Vec<&Block<'_>>| {
+        stored_with_all_work(editable, trigger, choice).or_else(|| stored(editable, trigger, choice))
+    };
+    choices.iter().filter_map(text).collect()
 }
 
 /// A party needs a key if a promise forbids a second call, and its caller can run again.
-pub fn keys(editable: &Editable<'_>) -> String {
-    let mut text = editable.text.to_owned();
-    for index in 0..editable.scenario.program.outsides.len() as u16 {
-        let party = Relation::Outside(index);
-        let calls = |block: &&BlockFacts<'_>| block.steps.iter().any(|step| step.targets().contains(&party));
-        let is_repeated = editable.facts.iter().filter(calls).any(|block| !block.is_input());
-        if is_repeated && promised_counts(editable, party).any(|count| count != EffectCount::AtLeastOne) {
-            let keyed = editable.then(&text, |now| {
-                with_party_keyed(now, index).filter(|keyed| !forbids_text(now, keyed))
-            });
-            text = keyed.unwrap_or(text);
+pub fn key(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
+    let repeated = editable.facts_of(trigger).filter(|block| !block.is_input());
+    let targets = repeated
+        .into_iter()
+        .flat_map(|block| &block.steps)
+        .flat_map(StepFacts::targets);
+    let keyed = |target| match target {
+        Relation::Outside(index) if promised_counts(editable, target).any(|count| count != EffectCount::AtLeastOne) => {
+            with_party_keyed(editable, index)
         }
-    }
-    text
-}
-
-fn in_each_handler(editable: &Editable<'_>, edit: EditOfHandler) -> String {
-    let handlers = editable.triggers().filter_map(|trigger| Handler::at(editable, trigger));
-    handlers.fold(editable.text.to_owned(), |text, handler| {
-        editable
-            .then(&text, |now| edit(now, handler.find(now)?))
-            .unwrap_or(text)
-    })
-}
-
-/// Stores all requests of a handler or, if it must see the outcome of a call, its messages.
-pub fn with_outbox<'d>(editable: &'d Editable<'d>, trigger: &'d Block<'d>) -> Option<String> {
-    let attempt = |editable: &Editable<'_>, trigger: &Block<'_>| {
-        let mut requests = direct_requests(editable, &relays(editable), trigger);
-        requests.retain(|request| !may_be_lost(editable, request));
-        let messages = Vec::from_iter(requests.iter().copied().filter(|line| does(line, &["publish"])));
-        let mut choices = vec![requests, messages];
-        choices.dedup_by_key(|choice| choice.len());
-        choices.iter().filter(|choice| !choice.is_empty()).find_map(|choice| {
-            let text = stored_with_all_work(editable, trigger, choice).or_else(|| stored(editable, trigger, choice));
-            allowed(editable, text?)
-        })
+        _ => None,
     };
-    attempt(editable, trigger).or_else(|| {
-        direct_requests(editable, &relays(editable), trigger).first()?;
-        let (handler, (hoisted, _)) = (
-            Handler::at(editable, trigger)?,
-            with_transactions_in_caller(editable, trigger)?,
-        );
-        editable.then(&hoisted, |hoisted| attempt(hoisted, handler.find(hoisted)?))
-    })
+    targets.filter_map(keyed).collect()
 }
 
 /// True for a mail whose author has chosen "perhaps never". A relay would turn that into "perhaps twice".
@@ -104,29 +86,40 @@ fn promised_counts(editable: &Editable<'_>, target: Relation) -> impl Iterator<I
         })
 }
 
-fn with_needed_inbox<'d>(editable: &'d Editable<'d>, trigger: &'d Block<'d>) -> Option<String> {
-    let block = editable.facts_of(trigger)?;
-    if is_idempotent(block, &editable.facts)
-        || !with_consumer(editable, trigger, |consumer| Some(lacks_inbox(editable, consumer)))?
-    {
-        return None;
-    }
+/// A consumer needs an inbox if a second delivery would change something.
+pub fn inbox(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
+    let is_needed = editable
+        .facts_of(trigger)
+        .is_some_and(|block| !is_idempotent(block, &editable.facts))
+        && with_consumer(editable, trigger, |consumer| Some(lacks_inbox(editable, consumer))) == Some(true);
+    let Some(handler) = Handler::at(editable, trigger).filter(|_| is_needed) else {
+        return Vec::new();
+    };
 
-    let handler = Handler::at(editable, trigger)?;
     let passed = with_id_passed(editable, trigger).unwrap_or_else(|| editable.text.to_owned());
-    editable.then(&passed, |passed| {
-        let trigger = handler.find(passed)?;
-        if trigger.words.has("batch") {
-            let edited = |text: &String| !text.contains(&passed.text[passed.lines(trigger)]);
-            return allowed(passed, switched::inbox(passed).into_iter().find(edited)?);
-        }
-        let behind_begin = enclosed(passed, trigger, &[]).and_then(|enclosed| {
-            passed.then(&enclosed, |now| {
-                with_consumer(now, handler.find(now)?, |own| with_inbox_behind_begin(now, own))
-            })
-        });
-        let by_switch = || allowed(passed, with_inbox(passed, trigger)?);
-        behind_begin.and_then(|text| allowed(passed, text)).or_else(by_switch)
+    let ways: [InboxWay; 3] = [in_each_round, first_in_transaction, |editable, trigger| {
+        with_inbox(editable, trigger)
+    }];
+    let texts = ways
+        .into_iter()
+        .filter_map(|way| editable.then(&passed, |now| way(now, handler.find(now)?)));
+    texts.map(|text| with_rollbacks(editable, text)).collect()
+}
+
+type InboxWay = fn(&Editable<'_>, &Block<'_>) -> Option<String>;
+
+/// For the messages of a batch.
+fn in_each_round(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {
+    let lines = &editable.text[editable.lines(trigger)];
+    inbox_for_each(editable).into_iter().find(|text| !text.contains(lines))
+}
+
+fn first_in_transaction(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {
+    let handler = Handler::at(editable, trigger).filter(|_| !trigger.words.has("batch"))?;
+    editable.then(&enclosed(editable, trigger, &[])?, |now| {
+        with_consumer(now, handler.find(now)?, |consumer| {
+            with_inbox_behind_begin(now, consumer)
+        })
     })
 }
 
@@ -209,8 +202,4 @@ fn can_be_repeated(step: &StepFacts<'_>, block: &BlockFacts<'_>, all: &[BlockFac
         !is_status && set_elsewhere.contains(&(table, column)) && !step.asks_for_column(table, column)
     });
     !adds_row && !step.counts() && !overwrites
-}
-
-fn allowed(editable: &Editable<'_>, text: String) -> Option<String> {
-    Some(with_rollbacks(editable, text)).filter(|text| !forbids_text(editable, text))
 }

@@ -1,7 +1,7 @@
 //! Puts the work of a handler into one transaction, whatever branches and loops it has.
 //!
 //! Its *work* is its writes to one database, and the requests that are about to become rows of the outbox. Any other request, a `sleep`
-//! and an acknowledgement stay outside. Where they divide the work, the last part with a write gets the transaction.
+//! and an acknowledgement stay outside. Where they divide the work, the transaction goes to the last part with a write, up to the requests.
 
 use super::blocks::with_block;
 use super::borders::unindented;
@@ -110,9 +110,12 @@ impl<'d> Work<'_, 'd> {
 
     /// The statements from the first to the last work or border.
     fn span<'b>(&self, body: &'b Body<'d>) -> Option<&'b [Statement<'d>]> {
-        let mut parts = body.statements.split(|statement| self.stays_outside(statement));
-        let writes = |statement: &Statement<'d>| self.any_line(statement, |line| self.is_write(line));
-        let part = parts.rfind(|part| part.iter().any(writes))?;
+        let parts = Vec::from_iter(body.statements.split(|statement| self.stays_outside(statement)));
+        let has =
+            |part: &[Statement<'d>], test: &dyn Fn(&Block<'_>) -> bool| part.iter().any(|own| self.any_line(own, test));
+        let with_request = parts.iter().rposition(|part| has(part, &|line| self.is_request(line)));
+        let earlier = &parts[..with_request.map_or(parts.len(), |index| index + 1)];
+        let part = earlier.iter().rfind(|part| has(part, &|line| self.is_write(line)))?;
         let belongs = |statement: &Statement<'d>| self.is_in(statement) || self.is_border(statement.block);
         Some(&part[part.iter().position(belongs)?..=part.iter().rposition(belongs)?])
     }

@@ -2,7 +2,6 @@
 
 use crate::change::edits::reading::editable::{Editable, tables};
 use crate::change::edits::reading::words::mentions;
-use crate::change::edits::switches::is_set_aside;
 use crate::language::outline::{Block, Splice, Words};
 use std::ops::Range;
 
@@ -108,4 +107,10 @@ impl<'d> Removal<'d> {
         }
         self.editable.spliced(splices)
     }
+}
+
+/// True if a line that some switch has set aside mentions this name.
+fn is_set_aside(text: &str, name: &str) -> bool {
+    let mut lines = text.lines().filter_map(|line| line.split_once(" removed] "));
+    lines.any(|(_, code)| code.contains(name))
 }

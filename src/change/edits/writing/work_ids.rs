@@ -2,9 +2,10 @@
 
 use crate::change::edits::reading::editable::{Editable, free};
 use crate::change::edits::reading::facts::BlockFacts;
-use crate::change::edits::reading::message_ids::{gets_work_id, work_id_at};
+use crate::change::edits::reading::message_ids::gets_work_id;
 use crate::change::edits::reading::requests::{called_handler, publishes};
 use crate::change::edits::reading::words::{action, name, with_last_item};
+use crate::change::edits::reading::work_id::work_id_at;
 use crate::language::outline::{Block, Splice, Word, Words};
 
 /// `None` if it has such a value, or a sender has none to give.

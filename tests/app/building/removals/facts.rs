@@ -6,7 +6,9 @@
 use crashpoint::base::value::Value;
 use crashpoint::language::{outline, parse};
 use crashpoint::model::expression::{Expr, Function};
-use crashpoint::model::program::{AssignTarget, Destination, Instruction, Program, Relation, Request, Service};
+use crashpoint::model::program::{
+    AssignTarget, Destination, Instruction, Program, Relation, Request, Service, TriggerKind,
+};
 use crashpoint::model::sql::Column;
 use std::collections::BTreeSet;
 
@@ -49,20 +51,48 @@ fn key(program: &Program, relation: Relation) -> String {
     format!("{kind}:{}", program.relation_name(relation))
 }
 
-/// A further part may go only if no remaining service makes a request to it alone.
+/// A further part may go only if no remaining service makes a request to it alone. An outbox goes with the relay that reads it.
 fn used_parts_among(gone: &[String], named: &str, program: &Program) -> Vec<String> {
-    let services = program
+    let others = program
         .services
         .iter()
         .filter(|service| key_of_service(service) != named);
+    let (relays, services): (Vec<&Service>, Vec<_>) =
+        others.partition(|service| gone.contains(&key_of_service(service)));
+    let outboxes = Vec::from_iter(relays.into_iter().flat_map(|relay| read_tables(program, relay)));
     let mut used = Vec::new();
-    for (.., request) in services.flat_map(Service::requests) {
+    for (.., request) in services.into_iter().flat_map(Service::requests) {
         let written = written(program, request);
-        if written.iter().all(|key| gone.contains(key) && key != named) {
+        if written
+            .iter()
+            .all(|key| gone.contains(key) && key != named && !outboxes.contains(key))
+        {
             used.extend(written);
         }
     }
     used
+}
+
+fn read_tables(program: &Program, service: &Service) -> Vec<String> {
+    let mut tables = Vec::new();
+    for trigger in &service.triggers {
+        if let TriggerKind::Follow { database, table, .. } = trigger.kind {
+            tables.push(Relation::Table { database, table });
+        }
+    }
+    for (.., request) in service.requests() {
+        if let Request::Sql {
+            database, statement, ..
+        } = request
+        {
+            let (database, used) = (
+                *database,
+                [statement.tables_read(), statement.tables_written()].concat(),
+            );
+            tables.extend(used.into_iter().map(|table| Relation::Table { database, table }));
+        }
+    }
+    tables.into_iter().map(|table| key(program, table)).collect()
 }
 
 fn written(program: &Program, request: &Request) -> Vec<String> {

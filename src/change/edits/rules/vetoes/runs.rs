@@ -3,7 +3,9 @@
 use crate::base::fact::Change;
 use crate::base::value::{Name, Value};
 use crate::change::edits::design::candidate::Candidate;
+use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::BlockFacts;
+use crate::change::edits::reading::outbox::outboxes;
 use crate::change::edits::table::EditTrait;
 use crate::engine::simulation::trace::Ended;
 use crate::model::program::FindingKind::{Duplicate, Lost, OutOfOrder, WrongValue};
@@ -24,8 +26,16 @@ pub(super) fn changes_outcome(original: &Candidate, edited: &Candidate) -> bool 
     );
     ends.iter().filter(|end| !never_rests(edited, end.edited)).any(|end| {
         let is_other = end.lacks_entries || end.has_further_entries && !has_new_writer(original, edited, end);
-        end.has_more_copies || is_other && original.undisturbed.is_healthy()
+        let has_more_copies = end.has_more_copies && !is_outbox(edited, end.edited);
+        has_more_copies || is_other && original.undisturbed.is_healthy()
     })
+}
+
+/// The rows for two targets can differ only in the column that names them. A second copy of a request shows at its target.
+fn is_outbox(design: &Candidate, relation: Relation) -> bool {
+    let editable = Editable::new(&design.run.text, &design.run.scenario);
+    let mut inserts = outboxes(&editable).into_iter().flat_map(|outbox| outbox.inserts);
+    inserts.any(|insert| editable.steps_at(insert).any(|step| step.targets().contains(&relation)))
 }
 
 fn has_new_writer(original: &Candidate, edited: &Candidate, end: &EditedEnd) -> bool {

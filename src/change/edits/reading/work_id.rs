@@ -1,0 +1,48 @@
+//! Finds the expression by which a block can name the work that it is doing.
+
+use super::consumer::Consumer;
+use super::editable::{Editable, tables};
+use super::facts::BlockFacts;
+use super::message_ids::gets_work_id;
+use super::words::{mentions, resolved, table};
+use crate::language::outline::{Block, Words};
+
+/// The expression that identifies the work which a line is a part of: the key of a poller's row, or the id of the message or call.
+pub fn work_id_at(editable: &Editable<'_>, line: &Block<'_>) -> Option<String> {
+    if editable.is_run_by(line, BlockFacts::fetches_rows) {
+        return key_of_row(editable, line);
+    }
+    let (bodies, trigger) = (editable.bodies(), editable.trigger_of(line)?);
+    let [service, block, ..] = editable.path_to(line.line)[..] else {
+        return None;
+    };
+    let consumer = Consumer::of(editable, &bodies, service, trigger)?;
+    let place = consumer
+        .places
+        .iter()
+        .find(|place| place.body().trigger.line == block.line)?;
+    let is_known = place.has_id && !consumer.places[0].body().takes_batch() && gets_work_id(editable, trigger);
+    is_known.then(|| place.key.clone())
+}
+
+/// The primary key of the row in a loop. The prefix keeps it apart from the keys of other tables.
+fn key_of_row(editable: &Editable<'_>, line: &Block<'_>) -> Option<String> {
+    let each_row = editable.path_to(line.line).into_iter().rfind(|owner| owner.is("for"))?;
+    let rows = resolved(each_row.words.behind("in")?, &editable.pass_of(line));
+    let name = table(&rows[rows.iter().position(|word| !word.is("("))?..])?;
+    let service = *editable.path_to(line.line).first()?;
+    let databases = editable
+        .declared("database")
+        .filter(|own| mentions(&service.words, own.name()));
+    let (_, declaration) = databases
+        .flat_map(tables)
+        .find(|(other, _)| other.eq_ignore_ascii_case(name))?;
+    let columns = declaration.words.inside()?.items();
+    let key = columns.into_iter().find(|column| column[1..].has("primary key"))?;
+    let value = format!("{}.{}", each_row.name(), key[0].text);
+    Some(match (key.has("uuid"), editable.declared("database").count()) {
+        (true, _) => value,
+        (false, 1) => format!("'{name}-' || {value}"),
+        (false, _) => format!("'{}-{name}-' || {value}", service.name()),
+    })
+}
