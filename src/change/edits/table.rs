@@ -61,7 +61,8 @@ pub static EDITS: [Edit; 44] = [
         .with_vetoes(&["hidden-claim", "record-rolled-back", "timing-only"]),
     Edit::new("acknowledge-last", switched::acknowledge_last)
         .against(MISSING)
-        .moving(&[Acknowledgement]),
+        .moving(&[Acknowledgement])
+        .in_textbook_form(textbook::acknowledgement),
     Edit::new("mark-after-sending", switched::mark_after_sending)
         .against(MISSING)
         .with_traits(&[MayRepeat])

@@ -190,6 +190,13 @@ fn branches_loops_and_exits_get_one_transaction() {
 }
 
 #[test]
+fn a_receiver_that_acknowledges_first_does_so_after_its_commit() {
+    let design = replaced(SHOP, "WORK", &["ack m", PACK, SHIP].join("\n    "));
+    let text = repaired(&design, "repair outbox + inbox + acknowledge-last + idempotency-key");
+    assert_has(&text, "    commit\n    ack m\n");
+}
+
+#[test]
 fn no_offer_publishes_before_its_commit() {
     let design = textbook_input("publish-before-commit");
     let text = repaired(&design, "repair outbox + inbox");

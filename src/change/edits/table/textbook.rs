@@ -9,6 +9,7 @@ use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::change::edits::reading::handler::Handler;
 use crate::change::edits::reading::relay::relays;
 use crate::change::edits::reading::words::{does, encloses};
+use crate::change::edits::switches::{LAST, SwitchKind, set_to};
 use crate::change::edits::switches::{lacks_inbox, with_inbox, with_inbox_behind_begin};
 use crate::change::edits::writing::borders::{with_rollbacks, with_transactions_in_caller};
 use crate::change::edits::writing::keys::takes_no_key;
@@ -47,6 +48,30 @@ fn with_requests_stored(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<Str
         stored_with_all_work(editable, trigger, choice).or_else(|| stored(editable, trigger, choice))
     };
     choices.iter().filter_map(text).collect()
+}
+
+/// A receiver that writes acknowledges after its commit, unless its author has chosen "perhaps never".
+pub fn acknowledgement(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
+    let Some(block) = editable.facts_of(trigger).filter(|block| block.receives()) else {
+        return Vec::new();
+    };
+    let is_early =
+        |step: &StepFacts<'_>| step.acknowledges() && block.after(step).any(|later| later.is_usual && later.writes());
+    let mut counts = block
+        .steps
+        .iter()
+        .flat_map(StepFacts::targets)
+        .flat_map(|target| promised_counts(editable, target));
+    if !block.steps.iter().any(is_early) || counts.any(|count| count == EffectCount::AtMostOne) {
+        return Vec::new();
+    }
+    with_changed(editable, trigger, set_to(editable, SwitchKind::Ack, LAST)).collect()
+}
+
+/// The texts in which this trigger has changed.
+fn with_changed(editable: &Editable<'_>, trigger: &Block<'_>, texts: Vec<String>) -> impl Iterator<Item = String> {
+    let lines = &editable.text[editable.lines(trigger)];
+    texts.into_iter().filter(move |text| !text.contains(lines))
 }
 
 /// A party needs a key if a promise forbids a second call, and its caller can run again.
@@ -110,8 +135,7 @@ type InboxWay = fn(&Editable<'_>, &Block<'_>) -> Option<String>;
 
 /// For the messages of a batch.
 fn in_each_round(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {
-    let lines = &editable.text[editable.lines(trigger)];
-    inbox_for_each(editable).into_iter().find(|text| !text.contains(lines))
+    with_changed(editable, trigger, inbox_for_each(editable)).next()
 }
 
 fn first_in_transaction(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {
