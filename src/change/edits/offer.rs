@@ -191,7 +191,7 @@ impl Offer {
         if self.sibling.is_some() || self.setting.is_some() {
             return self.name(language);
         }
-        if self.is_textbook_form && self.services.are_several() {
+        if self.is_for_whole_design() {
             return texts::offer_whole_design(language, &self.name(language));
         }
         if let Some(choice) = self.choice.as_ref().filter(|choice| choice.explains_edits()) {
@@ -201,6 +201,11 @@ impl Offer {
         let mut parts = Vec::from_iter(edits.map(|edit| self.services.heading(edit, language)));
         parts.extend(self.choice.iter().map(|choice| choice.phrase(language)));
         capitalised(&parts.join(", "))
+    }
+
+    /// True for a textbook form that changes several places. Its sentence only lists them.
+    fn is_for_whole_design(&self) -> bool {
+        self.is_textbook_form && self.services.are_several()
     }
 
     /// Its edits without the weaker promise of a choice.
@@ -277,7 +282,10 @@ impl Offer {
             return texts::offer_setting(language, &setting.label.get(language), &setting.value.get(language));
         }
         let edits = self.edits_of_design().iter();
-        let mut clauses = Vec::from_iter(edits.map(|edit| self.services.clause(edit, language)));
+        let mut clauses = Vec::from_iter(edits.map(|edit| match self.is_for_whole_design() {
+            true => self.services.heading(edit, language),
+            false => self.services.clause(edit, language),
+        }));
         clauses.extend(last_clause);
         if clauses.is_empty() {
             return String::new();
