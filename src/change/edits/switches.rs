@@ -143,10 +143,7 @@ pub(crate) fn settings(text: &str, scenario: &Scenario) -> Vec<Setting> {
 
 /// Returns a text for each switch of a kind that can be set to this choice. Faults and `expect` are not adapted.
 pub(super) fn set_to(editable: &Editable<'_>, kind: SwitchKind, choice: &str) -> Vec<String> {
-    // Joining the transactions of an inbox is the edit "one transaction".
-    set_where(editable, kind, choice, |current| {
-        kind != SwitchKind::Inbox || current == site::OFF
-    })
+    set_where(editable, kind, choice, |_| true)
 }
 
 /// Returns the text in which the consumer with this trigger has a new inbox, in the transaction of its work.

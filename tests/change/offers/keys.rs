@@ -69,6 +69,16 @@ promise one bank for each bus.topups matching effect.account = cause.account
 }
 
 #[test]
+fn the_key_of_a_cause_with_several_messages_is_no_id() {
+    for name in ["account-as-cause", "message-for-each-line", "two-messages-for-an-order"] {
+        let offer = first(&textbook_input(name));
+        assert_eq!(named(&offer), "repair outbox + inbox", "{name}");
+        let has_id = offer.text.contains("-outbox-' || row.position, ") && offer.text.contains(":m.id::text");
+        assert!(has_id, "{}", offer.text);
+    }
+}
+
+#[test]
 fn an_id_is_not_made_of_the_body() {
     let text = only_offer(&textbook_input("id-made-of-the-body"));
     assert!(

@@ -262,6 +262,17 @@ fn a_status_that_can_be_overtaken_only_moves_forward() {
 }
 
 #[test]
+fn a_status_that_comes_with_the_message_only_moves_forward() {
+    let offer = first(&textbook_input("status-in-the-message"));
+    assert_eq!(named(&offer), "step forward-status");
+    assert_has(
+        &offer.text,
+        " and case :m.status when 'packed' then status in ('new') else true end
+",
+    );
+}
+
+#[test]
 fn an_error_that_is_only_reported_is_passed_on() {
     let text = repaired_by_command(&textbook_input("reported-and-dropped"), "Repair: pass the error on");
     assert_has(&text, "      call errors (id = m.id)\n      fail\n");

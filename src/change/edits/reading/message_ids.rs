@@ -1,9 +1,13 @@
 //! The values that identify a message or a call.
 
 use super::editable::Editable;
+use super::facts::BlockFacts;
+use super::outbox::outboxes;
 use super::requests::parameters;
+use super::requests::{calls_of_handler, publishes};
 use crate::base::value::Name;
 use crate::language::outline::Block;
+use crate::language::outline::Words;
 use crate::model::expression::{Expr, Slot};
 use crate::model::program::value_flow::{WorkIds, is_message_id};
 use crate::model::program::{CAUSE, EFFECT, Program, PromiseKind, Relation, Request, Scenario, Service, TriggerKind};
@@ -55,21 +59,54 @@ pub fn identifying_parameter<'p>(editable: &Editable<'_>, handler: &Block<'p>) -
     })
 }
 
-/// True if a receiver or handler gets a value that identifies its work.
+/// True if a receiver or handler gets a value that identifies its work. The key of a cause does so only if that leads to one request.
 pub fn gets_work_id(editable: &Editable<'_>, trigger: &Block<'_>) -> bool {
     let Some(facts) = editable.facts_of(trigger) else {
         return false;
     };
     let TriggerKind::Receive { queue, message, .. } = facts.kind else {
-        return identifying_parameter(editable, trigger).is_some_and(|(_, identifies)| identifies);
+        let Some((name, true)) = identifying_parameter(editable, trigger) else {
+            return false;
+        };
+        return is_message_id(name) && name != "id" || is_one_request(editable, &calls_of_handler(editable, trigger));
     };
+
     let name = &editable.scenario.program.queues[usize::from(*queue)].name;
-    let field = identity(editable, name);
-    let is_sent = first_published(&editable.scenario.program, name)
+    let (field, sent) = (identity(editable, name), publishes(editable, name));
+    if !sent
         .iter()
-        .any(|(sent, _)| **sent == *field);
+        .all(|(_, fields)| fields.items().iter().any(|item| item.begins(field)))
+    {
+        return false;
+    }
     let value = Expr::Field(Box::new(Expr::Local(*message)), field.into());
-    is_sent && WorkIds::of(editable.scenario).are_in_values(facts.block.service, &[&value])
+    let lines = Vec::from_iter(sent.iter().map(|(line, _)| *line));
+    is_message_id(field)
+        || is_one_request(editable, &lines)
+            && WorkIds::of(editable.scenario).are_in_values(facts.block.service, &[&value])
+}
+
+/// True if these lines stand for one request, which no loop over entries makes. A relay's request is made where its row is inserted.
+fn is_one_request(editable: &Editable<'_>, sends: &[&Block<'_>]) -> bool {
+    let outboxes = outboxes(editable);
+    let mut origins = Vec::new();
+    for send in sends {
+        let has_it = |lines: &[&Block<'_>]| lines.iter().any(|line| line.line == send.line);
+        match outboxes.iter().find(|outbox| has_it(&outbox.relay().sends)) {
+            Some(outbox) => {
+                let inserts = outbox.inserts.iter();
+                origins.extend(inserts.filter(|insert| outbox.sends_of(insert).is_none_or(|own| has_it(&own))));
+            }
+            None => origins.push(*send),
+        }
+    }
+    matches!(origins[..], [only] if !is_for_each_entry(editable, only))
+}
+
+/// True in a loop over the entries of one piece of work. For a poller, each row is such a piece.
+pub fn is_for_each_entry(editable: &Editable<'_>, line: &Block<'_>) -> bool {
+    let loops = editable.path_to(line.line).into_iter().filter(|owner| owner.is("for"));
+    loops.count() > usize::from(editable.is_run_by(line, BlockFacts::fetches_rows))
 }
 
 /// The fields of the first `publish` that reaches a queue.

@@ -78,6 +78,12 @@ pub fn called_handler<'e>(editable: &'e Editable<'_>, line: &Block<'_>) -> Optio
     editable.path_to(handler.line).get(1).copied()
 }
 
+/// The lines that call a handler over the network.
+pub fn calls_of_handler<'e>(editable: &'e Editable<'_>, handler: &Block<'_>) -> Vec<&'e Block<'e>> {
+    let calls_it = |line: &&Block<'_>| called_handler(editable, line).is_some_and(|called| called.line == handler.line);
+    editable.service_blocks().filter(calls_it).collect()
+}
+
 pub fn parameters<'d>(handler: &Block<'d>) -> Vec<&'d str> {
     let items = handler.words.inside().unwrap_or_default().items();
     items.into_iter().map(|item| item[0].text).collect()

@@ -1,7 +1,7 @@
 //! Generates edited versions of a design, the smallest change first.
 //!
-//! It begins with the textbook form, and then tries all combinations of edits. If none of them holds, it goes on with those that edit one service, since a design with
-//! several flaws has more combinations than can be tried. Other values of the numbers come last.
+//! It begins with the textbook form, and then tries all combinations of edits. If none of them holds, it goes on with those that edit one
+//! service, since a design with several flaws has more combinations than can be tried. Other values of the numbers come last.
 
 use crate::base::limits;
 use crate::change::edits::design::candidate::Proposal;

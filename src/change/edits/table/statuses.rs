@@ -4,17 +4,18 @@ use crate::base::value::{Name, Value};
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::reading::outbox::outboxes;
-use crate::change::edits::reading::words::action;
+use crate::change::edits::reading::words::{action, assignments};
 use crate::language::outline::{Block, Splice, Words};
 use crate::model::expression::Expr;
 use crate::model::program::Relation;
 
-/// An update that sets a column to a text.
+/// An update that sets a column to a text, or a column such as `status` to a variable.
 struct StatusUpdate<'s, 'p> {
     block: &'s BlockFacts<'p>,
     step: &'s StepFacts<'p>,
     place: (Relation, u16),
-    status: &'p Name,
+    /// `None` if it comes with the message.
+    status: Option<&'p Name>,
 }
 
 /// Each update that a later one can overtake names the statuses that it may leave. Their order is that of the run without faults and,
@@ -27,7 +28,7 @@ pub fn forward_status(editable: &Editable<'_>) -> Vec<String> {
             continue;
         }
         let own = Vec::from_iter(updates.iter().filter(|update| update.place == first.place));
-        let written = vec![Vec::from_iter(own.iter().map(|update| update.status))];
+        let written = vec![Vec::from_iter(own.iter().filter_map(|update| update.status))];
         for orders in [histories(editable, first.place), written] {
             changes.push(Vec::from_iter(
                 own.iter().filter_map(|update| guard(editable, update, &orders)),
@@ -42,7 +43,7 @@ pub fn forward_status(editable: &Editable<'_>) -> Vec<String> {
 /// The same for one handler, if that tells nobody of its update. Nothing then makes the next status wait for it.
 pub fn in_handler(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     let mut updates = status_updates(editable);
-    updates.retain(|update| update.block.line() == trigger.line);
+    updates.retain(|update| update.block.line() == trigger.line && update.status.is_some());
     let is_stored = |step: &StepFacts<'_>| {
         let mut inserts = outboxes(editable).into_iter().flat_map(|outbox| outbox.inserts);
         inserts.any(|insert| insert.line == step.line)
@@ -65,7 +66,10 @@ fn status_updates<'s, 'p>(editable: &'s Editable<'p>) -> Vec<StatusUpdate<'s, 'p
     let steps = blocks.flat_map(|block| block.steps.iter().map(move |step| (block, step)));
     for (block, step) in steps.filter(|(_, step)| step.is_usual) {
         for (table, column, value) in step.assignments() {
-            if let Some(status) = text_of(value) {
+            let status = text_of(value);
+            let is_status = column_name(editable, (table, column))
+                .is_some_and(|name| name.ends_with("status") || name.ends_with("state"));
+            if status.is_some() || is_status && step.parameter(value).is_some() {
                 updates.push(StatusUpdate {
                     block,
                     step,
@@ -80,12 +84,12 @@ fn status_updates<'s, 'p>(editable: &'s Editable<'p>) -> Vec<StatusUpdate<'s, 'p
 
 /// For each row, the statuses that it has in the run without faults, in their order.
 fn histories<'e>(editable: &'e Editable<'_>, (table, column): (Relation, u16)) -> Vec<Vec<&'e Name>> {
-    let Some(schema) = editable.scenario.program.table_schema(table) else {
+    let Some(name) = column_name(editable, (table, column)) else {
         return Vec::new();
     };
     let mut rows: Vec<(u64, Vec<&Name>)> = Vec::new();
     for fact in editable.end().facts(table).iter() {
-        let Some(Value::Text(status)) = fact.row.get(&schema.names[usize::from(column)]) else {
+        let Some(Value::Text(status)) = fact.row.get(name) else {
             continue;
         };
         match rows.iter_mut().find(|(row, _)| *row == fact.identity) {
@@ -118,27 +122,58 @@ fn text_of(value: &Expr) -> Option<&Name> {
     }
 }
 
-/// `None` for the last status, for one that a row returns to, and for an update that asks for the status already.
+fn column_name<'e>(editable: &'e Editable<'_>, (table, column): (Relation, u16)) -> Option<&'e Name> {
+    editable
+        .scenario
+        .program
+        .table_schema(table)?
+        .names
+        .get(usize::from(column))
+}
+
+/// `None` for an update that asks for the status already, or has none to ask for.
 fn guard(editable: &Editable<'_>, update: &StatusUpdate<'_, '_>, orders: &[Vec<&Name>]) -> Option<Splice> {
     let (table, column) = update.place;
-    let follows = |later: &Name, earlier: &Name| {
-        let mut orders = orders.iter();
-        later != earlier && orders.any(|order| order.iter().skip_while(|own| **own != earlier).any(|own| *own == later))
-    };
-    let known = known_statuses(editable, update.place);
-    let (later, others): (Vec<&Name>, Vec<&Name>) = known.iter().partition(|other| follows(other, update.status));
-    let is_guarded = update.step.asks_for_column(table, column);
-    if later.is_empty() || later.iter().any(|other| follows(update.status, other)) || is_guarded {
-        return None;
-    }
-
-    let earlier = others.into_iter().filter(|other| *other != update.status);
-    let listed = Vec::from_iter(earlier.map(|status| format!("'{}'", status.replace('\'', "''"))));
-    let words = action(editable.path_to(update.step.line).pop()?);
+    let words = Some(action(editable.path_to(update.step.line).pop()?)).filter(|words| words.begins("update"))?;
     let filter = words
         .behind("where")
-        .filter(|filter| words.begins("update") && !filter.has("or"))?;
+        .filter(|filter| !filter.has("or") && !update.step.asks_for_column(table, column))?;
     let filter = filter.split(|word| word.is("returning") || word.is("within")).next()?;
-    let name = &editable.scenario.program.table_schema(table)?.names[usize::from(column)];
-    (!listed.is_empty()).then(|| editable.appended(filter, &format!(" and {name} in ({})", listed.join(", "))))
+
+    let (name, known) = (
+        column_name(editable, update.place)?,
+        known_statuses(editable, update.place),
+    );
+    let may_leave = |status: &Name| Some(format!("{name} in ({})", earlier_than(status, &known, orders)?));
+    let condition = match update.status {
+        Some(status) => may_leave(status)?,
+        None => {
+            let changes = assignments(words.behind("set")?).items();
+            let new = editable.code(changes.iter().find(|change| change.begins(name))?.get(2..)?);
+            let case = |status: &&Name| Some(format!(" when {} then {}", quoted(status), may_leave(status)?));
+            let cases = Some(String::from_iter(known.iter().filter_map(case))).filter(|cases| !cases.is_empty())?;
+            format!("case {new}{cases} else true end")
+        }
+    };
+    Some(editable.appended(filter, &format!(" and {condition}")))
+}
+
+/// Lists the statuses that do not follow this one. `None` for the first and the last status, and for one that a row returns to.
+fn earlier_than(status: &Name, known: &[&Name], orders: &[Vec<&Name>]) -> Option<String> {
+    let follows = |later: &Name, earlier: &Name| {
+        let mut from_earlier = orders
+            .iter()
+            .flat_map(|order| order.iter().skip_while(|own| **own != earlier));
+        later != earlier && from_earlier.any(|own| *own == later)
+    };
+    let (later, others): (Vec<&Name>, Vec<&Name>) = known.iter().partition(|other| follows(other, status));
+    if later.is_empty() || later.iter().any(|other| follows(status, other)) {
+        return None;
+    }
+    let earlier = Vec::from_iter(others.into_iter().filter(|other| *other != status).map(quoted));
+    (!earlier.is_empty()).then(|| earlier.join(", "))
+}
+
+fn quoted(status: &Name) -> String {
+    format!("'{}'", status.replace('\'', "''"))
 }

@@ -6,11 +6,12 @@ use crate::change::edits::reading::handler::Handler;
 use crate::change::edits::reading::outbox::outboxes;
 use crate::change::edits::reading::words::{action, does};
 use crate::change::edits::switches::{
-    AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to, with_inbox, with_joined_inbox, with_lasting_lock,
+    AFTER, BEFORE, FIRST, LAST, ON, SwitchKind, WAIT, set_to, with_inbox, with_joined_inbox, with_lasting_lock,
 };
 use crate::change::edits::writing::borders::{with_rollbacks, with_transactions_in_caller};
-use crate::change::edits::writing::work_ids::with_id_passed;
+use crate::change::edits::writing::work_ids::with_id_known;
 use crate::language::outline::Block;
+use crate::language::outline::Words;
 
 /// Stores a request, or all requests of a handler, in the transaction of the work; a relay sends them.
 pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
@@ -22,18 +23,23 @@ pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
 
 /// Stores the message id in the transaction of the work.
 pub fn inbox(editable: &Editable<'_>) -> Vec<String> {
-    let with_new_id = editable.triggers().filter_map(|trigger| {
-        let handler = Handler::at(editable, trigger)?;
-        editable.then(&with_id_passed(editable, trigger)?, |passed| {
-            with_inbox(passed, handler.find(passed)?)
-        })
-    });
-    let of_batches = through_methods(editable, loops::inbox_for_each);
-    set_to(editable, SwitchKind::Inbox, SAME)
-        .into_iter()
-        .chain(with_new_id)
-        .chain(of_batches)
-        .collect()
+    let mut texts = Vec::new();
+    for trigger in editable
+        .triggers()
+        .filter(|trigger| trigger.is("receive") || trigger.is("handle"))
+    {
+        let (Some(handler), Some(known)) = (Handler::at(editable, trigger), with_id_known(editable, trigger)) else {
+            continue;
+        };
+        texts.extend(editable.then(&known, |known| {
+            let trigger = handler.find(known)?;
+            match trigger.words.has("batch") {
+                true => textbook::with_changed(known, trigger, through_methods(known, loops::inbox_for_each)).next(),
+                false => with_inbox(known, trigger),
+            }
+        }));
+    }
+    texts
 }
 
 pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {

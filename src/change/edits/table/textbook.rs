@@ -14,7 +14,7 @@ use crate::change::edits::switches::{lacks_inbox, with_inbox, with_inbox_behind_
 use crate::change::edits::writing::borders::{with_rollbacks, with_transactions_in_caller};
 use crate::change::edits::writing::keys::takes_no_key;
 use crate::change::edits::writing::one_transaction::enclosed;
-use crate::change::edits::writing::work_ids::with_id_passed;
+use crate::change::edits::writing::work_ids::with_id_known;
 use crate::language::outline::{Block, Words};
 use crate::model::expression::Expr;
 use crate::model::program::{AssignTarget, EffectCount, Instruction, Pc, PromiseKind, Relation};
@@ -68,10 +68,24 @@ pub fn acknowledgement(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<Stri
     with_changed(editable, trigger, set_to(editable, SwitchKind::Ack, LAST)).collect()
 }
 
-/// The texts in which this trigger has changed.
-fn with_changed(editable: &Editable<'_>, trigger: &Block<'_>, texts: Vec<String>) -> impl Iterator<Item = String> {
-    let lines = &editable.text[editable.lines(trigger)];
-    texts.into_iter().filter(move |text| !text.contains(lines))
+/// The texts in which this trigger, or a method that it runs, has changed.
+pub(super) fn with_changed(
+    editable: &Editable<'_>,
+    trigger: &Block<'_>,
+    texts: Vec<String>,
+) -> impl Iterator<Item = String> {
+    let methods = editable
+        .lines_run_by(trigger)
+        .into_iter()
+        .filter_map(|line| editable.method_of(line));
+    let blocks = Vec::from_iter(
+        methods
+            .chain([trigger])
+            .map(|block| &editable.text[editable.lines(block)]),
+    );
+    texts
+        .into_iter()
+        .filter(move |text| !blocks.iter().all(|lines| text.contains(lines)))
 }
 
 /// A party needs a key if a promise forbids a second call, and its caller can run again.
@@ -121,7 +135,9 @@ pub fn inbox(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
         return Vec::new();
     };
 
-    let passed = with_id_passed(editable, trigger).unwrap_or_else(|| editable.text.to_owned());
+    let Some(passed) = with_id_known(editable, trigger) else {
+        return Vec::new();
+    };
     let ways: [InboxWay; 3] = [in_each_round, first_in_transaction, |editable, trigger| {
         with_inbox(editable, trigger)
     }];

@@ -2,13 +2,21 @@
 
 use crate::change::edits::reading::editable::{Editable, free};
 use crate::change::edits::reading::facts::BlockFacts;
-use crate::change::edits::reading::message_ids::gets_work_id;
-use crate::change::edits::reading::requests::{called_handler, publishes};
+use crate::change::edits::reading::message_ids::{gets_work_id, is_for_each_entry};
+use crate::change::edits::reading::requests::{calls_of_handler, publishes};
 use crate::change::edits::reading::words::{action, name, with_last_item};
 use crate::change::edits::reading::work_id::work_id_at;
 use crate::language::outline::{Block, Splice, Word, Words};
 
-/// `None` if it has such a value, or a sender has none to give.
+/// The text in which a receiver or handler gets such a value. `None` if it has none, and a sender has none to give.
+pub fn with_id_known(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {
+    match gets_work_id(editable, trigger) {
+        true => Some(editable.text.to_owned()),
+        false => with_id_passed(editable, trigger),
+    }
+}
+
+/// The same, but `None` if it has such a value already.
 pub fn with_id_passed(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {
     let can_come_again = trigger.is("receive") || editable.is_called_again(trigger);
     if !can_come_again || gets_work_id(editable, trigger) {
@@ -25,9 +33,7 @@ pub fn with_id_passed(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<St
 
 /// The id for the request in a line. The work of its sender has one, unless that makes several such requests.
 pub fn id_of_request(editable: &Editable<'_>, line: &Block<'_>, is_only_one: bool) -> Option<String> {
-    let is_in_loop = editable.path_to(line.line).iter().any(|owner| owner.is("for"));
-    let has_entries = is_in_loop && !editable.is_run_by(line, BlockFacts::fetches_rows);
-    work_id_at(editable, line).filter(|_| is_only_one && !has_entries)
+    work_id_at(editable, line).filter(|_| is_only_one && !is_for_each_entry(editable, line))
 }
 
 /// True if no other of these lines is in the pass of this one.
@@ -51,12 +57,12 @@ fn in_messages(editable: &Editable<'_>, queue: &str) -> Option<Vec<Splice>> {
             format!("id = {}, ", id.as_deref().unwrap_or("fresh('message')")),
         ))
     };
-    sent.iter().map(with_id).collect()
+    let lacks_id = |(_, fields): &&(&Block<'_>, &[Word<'_>])| !fields.items().iter().any(|item| item.begins("id"));
+    sent.iter().filter(lacks_id).map(with_id).collect()
 }
 
 fn in_calls(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Vec<Splice>> {
-    let calls_it = |line: &&Block<'_>| called_handler(editable, line).is_some_and(|called| called.line == handler.line);
-    let calls = Vec::from_iter(editable.service_blocks().filter(calls_it));
+    let calls = calls_of_handler(editable, handler);
     let lines = handler.descendants();
     let parameter = free("message_id", |name| lines.iter().any(|line| line.words.has(name)));
 

@@ -165,7 +165,7 @@ fn writes(program: &Program) -> Vec<(Relation, &Statement)> {
 }
 
 /// The tables in which an update computes a result from its earlier value.
-fn tables_of_totals(program: &Program) -> BTreeSet<Relation> {
+pub(super) fn tables_of_totals(program: &Program) -> BTreeSet<Relation> {
     let flow = ValueFlow::of(program);
     let bookkeeping = flow.bookkeeping(program);
     let mut tables = BTreeSet::new();

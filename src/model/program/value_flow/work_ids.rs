@@ -4,6 +4,7 @@
 //! off. A body, a recipient or an account is shared by different work, whatever its variable is called.
 
 use super::Holder;
+use super::item_ids::tables_of_totals;
 use super::origins::{Assignments, field_of, holder_of, is_place};
 use crate::base::value::{Name, Value};
 use crate::model::expression::{Expr, Function};
@@ -113,6 +114,7 @@ fn keys_of_causes(scenario: &Scenario) -> Vec<Vec<Holder>> {
     let holders =
         |relation, names: &[&Name]| Vec::from_iter(names.iter().map(|name| holder_of(program, relation, name)));
     let (mut keys, mut causes) = (Vec::new(), polled_tables(program));
+    let totals = tables_of_totals(program);
     for promise in &scenario.promises {
         let PromiseKind::Each {
             effect,
@@ -123,6 +125,10 @@ fn keys_of_causes(scenario: &Scenario) -> Vec<Vec<Holder>> {
         else {
             continue;
         };
+        // A row with a total is an account, also if a promise counts it.
+        if totals.contains(&cause.relation) {
+            continue;
+        }
         causes.push(cause.relation);
         let matched = matching.fields_of(CAUSE);
         let is_matched = |key: &Vec<&Name>| key.iter().all(|column| matched.contains(column));
