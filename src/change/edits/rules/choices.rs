@@ -68,7 +68,7 @@ pub(super) fn is_partial_choice(original: &Swept, design: &Swept, (weaker, promi
 
 /// The promise of the failure on show, if only a crash repeats a call there and the party takes no key.
 /// A repetition that needs no crash is a flaw of the design, and is not accepted on its own.
-pub(super) fn promise_without_cure(original: &Swept) -> Option<usize> {
+pub(crate) fn promise_without_cure(original: &Swept) -> Option<usize> {
     let (promise, kind) = original.candidate.run.shown_failure()?;
     let party = exactly_once_at(original.scenario(), promise)?;
     let repeats_anyway = |way: &WayToFail| way.how() == (promise, Duplicate) && way.crashed.is_none();

@@ -57,8 +57,7 @@ impl Exploration {
 
     /// A smaller edit may do as well as a textbook form that is within reach, so that comes first only if `is_always_first`.
     pub fn begin_with(&mut self, textbook_form: Proposal, is_always_first: bool) {
-        // A single edit is its own step for the failure on show.
-        if is_always_first && textbook_form.edits.len() > 1 || !is_within_reach(&textbook_form) {
+        if is_always_first || !is_within_reach(&textbook_form) {
             self.urgent = Some(textbook_form);
         } else {
             self.late = Some(Proposal {

@@ -63,10 +63,10 @@ impl Findings {
             && !kinds.is_empty()
             && let Some(textbook_form) = textbook_form::of(&original.candidate)
         {
-            exploration.begin_with(
-                textbook_form,
-                scope == SearchScope::OwnSystem && !original.fails_without_crash(),
-            );
+            // The search for the failure on show finds a single edit by itself, unless that failure has no cure.
+            let is_no_step = textbook_form.edits.len() > 1 || choices::promise_without_cure(&original).is_some();
+            let is_first = scope == SearchScope::OwnSystem && is_no_step && !original.fails_without_crash();
+            exploration.begin_with(textbook_form, is_first);
         }
         Findings {
             is_for_shown_failure: scope != SearchScope::Design,
