@@ -124,8 +124,11 @@ async function buildYourOwn(tab) {
   }
 
   for (const button of ['Show a failure', 'Fix it']) await pressButton(tab, button);
+  // The first offer would mend Warehouse, too.
+  await tab.until(() => document.querySelectorAll('.change-take').length > 1);
   await expectWords(tab, 'Add an outbox');
-  await pressButton(tab, 'Apply');
+  await tab.run(() => /** @type {HTMLElement} */ (document.querySelectorAll('.change-take')[1]).click());
+  await rest(tab, 1000);
   await dropBoltOn(tab, 'Warehouse');
   await expectWords(tab, 'Duplicate');
   await savePart(tab, 'built', '.picture-place');

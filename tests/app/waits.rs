@@ -92,11 +92,7 @@ promise at least one db.results for each bus.jobs matching effect.id = cause.id
         names(&offers(&text.replace("times 12", "times 2"))),
         ["acknowledge last"]
     );
-    // With an inbox, the next delivery skips the jobs that are done.
-    let found = offers(text);
-    assert_eq!(names(&found), ["inbox + acknowledge last"]);
-    let (holding, points) = count(&found[0].text);
-    assert_eq!(holding, points);
+    assert_eq!(names(&offers(text)), [""; 0]);
 }
 
 #[test]

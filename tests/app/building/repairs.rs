@@ -186,6 +186,15 @@ fn a_route_and_an_outbox_go_with_their_last_request() {
 }
 
 #[test]
+fn a_step_from_the_menu_of_a_relay_goes_to_the_service_behind_it() {
+    let mut model = template(0);
+    add(&mut model, "service:Shop", "event");
+    set_switch(&mut model, "Shop", "outbox", "on");
+    add(&mut model, "service:Relay", "provider");
+    assert_has_lines(&model, "\n    call provider (order_id = id)\n");
+}
+
+#[test]
 fn an_outbox_of_an_earlier_release_goes_with_its_mail_or_its_service() {
     let text = include_str!("../../fixtures/offers/textbook/orphan-relay.crash");
     for part in ["outside:mailer", "service:Accounting"] {

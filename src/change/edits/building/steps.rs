@@ -6,6 +6,7 @@ use super::item::ItemKey;
 use super::names;
 use super::places::{Place, places};
 use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::outbox::{Outbox, outboxes};
 use crate::change::edits::writing::declaring::{behind_last, new_database, new_service};
 use crate::language::edit::insert_promise;
 use crate::language::outline::{Block, Splice};
@@ -35,6 +36,7 @@ pub(super) fn proposals(editable: &Editable<'_>, number: u16) -> Vec<Proposal> {
     let Some(service) = editable.declaration(Part::Service(number)) else {
         return Vec::new();
     };
+    let service = sender_behind(editable, service).unwrap_or(service);
     // The inputs are one block: each of them brings some of the items.
     let triggers = service.children.iter().filter(|trigger| !editable.is_method(trigger));
     let triggers = triggers.filter(|trigger| editable.facts_of(trigger).is_some());
@@ -54,6 +56,13 @@ pub(super) fn proposals(editable: &Editable<'_>, number: u16) -> Vec<Proposal> {
         }
     }
     proposals
+}
+
+/// A relay that an edit has written only passes requests on. A new step belongs to the service that stores them.
+fn sender_behind<'d>(editable: &'d Editable<'d>, relay: &Block<'_>) -> Option<&'d Block<'d>> {
+    let mut written = outboxes(editable).into_iter().filter(Outbox::has_own_form);
+    let outbox = written.find(|outbox| outbox.relay().service.line == relay.line && relay.children.len() == 1)?;
+    editable.path_to(outbox.inserts[0].line).first().copied()
 }
 
 /// `receive events`, `every 10s`, `start`.

@@ -157,6 +157,21 @@ impl<'p> BlockFacts<'p> {
         )
     }
 
+    /// True for a checked insert into a table that no promise counts.
+    pub fn is_inbox_entry(&self, step: &StepFacts<'_>) -> bool {
+        let is_checked = step.has_result || self.on_duplicate(step.pc).is_some();
+        is_checked
+            && step
+                .tables_with(WriteKind::Insert)
+                .into_iter()
+                .any(|table| !self.is_counted(table))
+    }
+
+    /// True if a promise counts the rows of this table.
+    pub fn is_counted(&self, table: Relation) -> bool {
+        is_promised(self.scenario, self.scenario.program.short_relation_name(table))
+    }
+
     /// The start of the `on duplicate` block of a step.
     pub fn on_duplicate(&self, step: Pc) -> Option<Pc> {
         let mut handlers = self.service.handlers_of(step);

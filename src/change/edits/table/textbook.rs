@@ -22,6 +22,15 @@ use crate::model::sql::Statement;
 
 /// Stores all requests of a handler or, if it must see the outcome of a call, its messages.
 pub fn outbox(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
+    // A call beside nothing but an inbox entry only needs its key.
+    let has_news = |block: &BlockFacts<'_>| {
+        let mut steps = block.steps.iter();
+        steps.any(|step| step.publishes() || step.writes() && !block.is_inbox_entry(step))
+    };
+    if !editable.facts_of(trigger).is_some_and(has_news) {
+        return Vec::new();
+    }
+
     let mut texts = with_requests_stored(editable, trigger);
     if !direct_requests(editable, &relays(editable), trigger).is_empty()
         && let Some(handler) = Handler::at(editable, trigger)
@@ -129,7 +138,7 @@ fn promised_counts(editable: &Editable<'_>, target: Relation) -> impl Iterator<I
 pub fn inbox(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     let is_needed = editable
         .facts_of(trigger)
-        .is_some_and(|block| !is_idempotent(block, &editable.facts))
+        .is_some_and(|block| !is_idempotent(editable, block))
         && with_consumer(editable, trigger, |consumer| Some(lacks_inbox(editable, consumer))) == Some(true);
     let Some(handler) = Handler::at(editable, trigger).filter(|_| is_needed) else {
         return Vec::new();
@@ -180,9 +189,16 @@ fn with_consumer<T>(
     )?)
 }
 
-/// True if a second delivery changes nothing: each step can be repeated, or follows only where an update has moved a status on.
-fn is_idempotent(block: &BlockFacts<'_>, all: &[BlockFacts<'_>]) -> bool {
-    let others = Vec::from_iter(block.steps.iter().filter(|step| !can_be_repeated(step, block, all)));
+/// True if a second delivery does no harm: each step can or may be repeated, or follows only where an update has moved a status on.
+fn is_idempotent(editable: &Editable<'_>, block: &BlockFacts<'_>) -> bool {
+    let allows_repeats = |table: Relation| {
+        let counts = Vec::from_iter(promised_counts(editable, table));
+        !counts.is_empty() && counts.iter().all(|count| *count == EffectCount::AtLeastOne)
+    };
+    let matters = |step: &&StepFacts<'_>| {
+        !can_be_repeated(step, block, &editable.facts) && !step.targets().into_iter().all(allows_repeats)
+    };
+    let others = Vec::from_iter(block.steps.iter().filter(matters));
     let guards_others = |(branch, instruction): (Pc, &Instruction)| {
         let Instruction::Unless {
             condition, otherwise, ..

@@ -35,6 +35,16 @@ pub fn lost_facts(before: &str, part: &str, after: &str) -> Vec<String> {
             None => lost.push(fact),
         }
     }
+    // A promise can keep the table of an outbox whose last request has gone.
+    let relays = old
+        .program
+        .services
+        .iter()
+        .filter(|service| gone.contains(&key_of_service(service)) && key_of_service(service) != part);
+    for table in relays.flat_map(|relay| read_tables(&old.program, relay)) {
+        let insert = format!(".insert-{} ", table.rsplit('.').next().expect("a name"));
+        lost.retain(|fact| !fact.contains(&insert));
+    }
     lost
 }
 

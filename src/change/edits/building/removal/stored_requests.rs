@@ -43,7 +43,11 @@ fn with_one_outbox_left(editable: &Editable<'_>, part: Part) -> Option<String> {
                     .sends_of(insert)
                     .is_some_and(|sends| sends.iter().all(lacks_target))
         });
-        if inserts.is_empty() || is_removed(outbox.relay().trigger) {
+        // A service that does more than relay stays whole.
+        let mut triggers = editable
+            .triggers()
+            .filter(|trigger| encloses(outbox.relay().service, trigger));
+        if inserts.is_empty() || is_removed(outbox.relay().trigger) || triggers.nth(1).is_some() {
             return None;
         }
         sent_directly(editable, outbox, &inserts)

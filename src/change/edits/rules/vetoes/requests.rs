@@ -1,11 +1,11 @@
 //! Messages that come too early, and requests that must not move to a relay.
 
 use crate::base::value::Value;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind, is_promised};
+use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::model::expression::Expr;
 use crate::model::program::conditions::condition_columns;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Instruction, Relation, TriggerKind};
+use crate::model::program::{Instruction, TriggerKind};
 
 /// A request tells of what its open transaction writes, and that may never be committed. Where nothing runs the block again, each
 /// message in a transaction does. A poller sends committed rows while it locks them, unless a receiver needs what it has changed.
@@ -34,12 +34,11 @@ fn is_news_of<'p>(request: &StepFacts<'p>, write: &StepFacts<'p>, block: &BlockF
             .transaction()
             .is_some_and(|open| request.transactions.contains(&open));
     let inserted = write.tables_with(WriteKind::Insert);
-    let is_counted = |table: &Relation| is_promised(block.scenario, block.scenario.program.short_relation_name(*table));
-    let is_inbox = (write.has_result || block.on_duplicate(write.pc).is_some()) && !inserted.iter().all(is_counted);
-    if !shares_transaction || !write.is_usual || is_inbox {
+    if !shares_transaction || !write.is_usual || block.is_inbox_entry(write) {
         return false;
     }
-    request.publishes() && !block.fetches_rows() || write.pc < request.pc && inserted.iter().any(is_counted)
+    request.publishes() && !block.fetches_rows()
+        || write.pc < request.pc && inserted.iter().any(|table| block.is_counted(*table))
 }
 
 /// An update behind a publish sets a state for which a receiver asks. That can arrive first, and then finds no work.
