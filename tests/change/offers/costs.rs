@@ -196,7 +196,7 @@ fn an_offer_names_what_its_change_costs() {
         ("bulk-call-fails-in-part", "resend-failed", "holds up all later work"),
         ("stop-before-position", "deduplication", "same id is dropped, too"),
         ("two-pollers-one-batch", "lock-rows", "rolls back the rows before it"),
-        ("handler-without-id", "inbox", "The inbox takes address"),
+        ("call-a-service", "inbox", "The inbox takes order_id"),
     ] {
         let all = offers(&text(name));
         let offer = all.iter().find(|offer| offer.edits.contains(&edit));

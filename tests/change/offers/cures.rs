@@ -54,7 +54,7 @@ fn the_cure_of_the_report_comes_first() {
         ("../public-reports/internal-queue-outlasts-visibility", &["fetch-one"]),
         ("retry-without-key", &["idempotency-key"]),
         ("write-in-own-handler", &["one-transaction"]),
-        ("publish-before-state", &["outbox", "idempotency-key"]),
+        ("publish-before-state", &["send-after-commit"]),
         ("publish-before-commit", &["outbox", "inbox", "more-attempts"]),
         ("transaction-in-branch", &["lock-rows"]),
         ("error-swallowed-in-handler", &["raise-error"]),

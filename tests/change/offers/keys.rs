@@ -79,6 +79,11 @@ fn the_key_of_a_cause_with_several_messages_is_no_id() {
 }
 
 #[test]
+fn a_call_for_each_recipient_gets_no_inbox() {
+    assert_eq!(with_edit(&text("handler-without-id"), "inbox"), None);
+}
+
+#[test]
 fn an_id_is_not_made_of_the_body() {
     let text = only_offer(&textbook_input("id-made-of-the-body"));
     assert!(
