@@ -10,6 +10,7 @@ part-kind = { $kind ->
    *[other] externes System
 }
 menu-of = Menü von { $name }, { $kind }
+menu-of-input = Menü von { $name }, Eingang { $input }
 menu-rename = Name; zum Umbenennen überschreiben
 menu-rename-owner = { $kind }: Name; zum Umbenennen überschreiben
 menu-saves = speichert
@@ -17,6 +18,13 @@ menu-tables = { $count ->
     [one] Tabelle
    *[other] Tabellen
 }
+menu-input = Eingang
+menu-statuses = { $kind ->
+    [table] Status
+   *[other] setzt den Status
+}
+menu-rename-status = Name des Status; zum Umbenennen tippen
+menu-remove-input = Eingang entfernen
 menu-crash = Absturz
 menu-show-in-program = Im Programm
 menu-show-state = { $kind ->
@@ -33,19 +41,30 @@ menu-whole-system = ganzes System: { $outcome }
 ## Ergänzungen
 
 menu-then = Danach außerdem:
-menu-then-in = In `{ $trigger }` außerdem:
+menu-read-by = Als Antwort, die einen Status setzt:
 menu-addition = { $kind ->
     [row] Zeile speichern
     [event] Event senden
     [service] Service aufrufen
     [provider] Anbieter aufrufen
     [mail] Mail senden
+    [refusal] kann ablehnen
+    [undo] Schritt rückgängig machen
+    [refund] erstatten
+    [callback] zurückrufen
+    [job] ein Job fragt sie ab
+    [reader] { $service } liest
     [consumer] Consumer
     [copy] weiterer Service mit eigener Kopie
    *[other] weitere Instanz von { $service }
 }
 menu-about-copy = Publish-Subscribe: Jeder Service bekommt jede Nachricht.
 menu-about-instance = Punkt-zu-Punkt: Jede Nachricht geht an eine der Instanzen.
+menu-about = { $kind ->
+    [callback] Ein Webhook je Aufruf, der einen Status setzt.
+    [refund] Nach einer Ablehnung fordert der Aufrufer das Geld zurück.
+   *[job] Er holt jede Minute die offenen Zeilen und markiert sie.
+}
 menu-about-promise = Sein Versprechen ersetzt das der Queue.
 menu-replaced-promise = Das Versprechen zu { $queue } wurde durch eines zu den Zeilen von { $service } ersetzt.
 menu-no-additions = { $kind ->
@@ -54,12 +73,31 @@ menu-no-additions = { $kind ->
 }
 menu-not-added = Das wurde nicht ergänzt: Es würde schon ohne Absturz ein Versprechen brechen.
 
+## Ein gezogenes „+“
+
+connect-does = { $kind ->
+    [reader] { $to } liest { $from }
+    [answer] { $from } sendet ein Event, und { $to } liest es
+    [callback] { $from } ruft { $to } zurück
+   *[refund] Nach { $from } erstattet { $to }
+}
+connect-cannot = { $reason ->
+    [reads] { $to } liest { $from } schon.
+    [unknown-item] { $to } hat keine eigene Zeile, deren Status er setzen könnte.
+    [calls-back] { $from } ruft schon zurück.
+    [breaks] Das geht nicht: Es bräche schon ohne Absturz ein Versprechen oder ist schon da.
+    [queue] Zieh es auf einen Service, der { $from } lesen soll.
+    [outside] Nur ein Anbieter ruft zurück, und nur den Service, der ihn aufruft.
+   *[service] Zieh es auf den Service, dem { $from } antworten soll.
+}
+
 ## Umbenennen und Entfernen
 
 menu-kept-name = { $name } wurde nicht umbenannt. { $reason }
 menu-name-taken = Der Name „{ $name }“ ist vergeben. Wähle einen anderen.
 menu-name-has-meaning = „{ $name }“ hat in diesem Programm eine andere Bedeutung. Wähle einen anderen Namen.
 menu-name-spelling = { $kind ->
+    [status] Ein Status beginnt mit einem Buchstaben und hat bis zu 40 Buchstaben, Ziffern, Leerzeichen, `_` und `-`.
     [table] Ein Name beginnt mit einem Buchstaben und hat bis zu 63 Buchstaben, Ziffern und `_`.
     [queue] Ein Name beginnt mit einem Buchstaben und hat bis zu 63 Buchstaben, Ziffern, `_`, `-` und `.`.
     [topic] Ein Name beginnt mit einem Buchstaben und hat bis zu 63 Buchstaben, Ziffern, `_`, `-` und `.`.

@@ -29,10 +29,12 @@ open-file = Datei öffnen
 save-file = Datei speichern
 save-all = Alle speichern
 stays-in-browser = Nichts verlässt deinen Browser.
+templates-to-build-on = Zum Weiterbauen
 template-title = { $name ->
     [orders] Bestellungen, Kafka, Zahlungsanbieter
     [jobs] Registrierung, Job-Queue, Mail
     [ledger] Webhook, SQS, Inbox, Worker
+    [saga] Saga mit Ablehnung
     [outbox] Outbox
     [inbox] Inbox
     [workers] Queue mit zwei Workern
@@ -45,6 +47,7 @@ template-about = { $name ->
     [orders] Ein ganzes System: eine Outbox, drei Relays und drei Consumer, die jede Bestellung abbuchen.
     [jobs] Ein ganzes System: Zwei Webserver legen für jeden neuen Benutzer einen Job an, zwei Worker senden die Mail.
     [ledger] Ein ganzes System: Webhooks kommen über SQS in eine Inbox, zwei Worker verbuchen sie.
+    [saga] Ein Lager reserviert, und die Abrechnung kann ablehnen. Als Kompensation storniert das Lager die Reservierung.
     [outbox] Bestellung und Event in einer Transaktion. Ein Relay sendet das Event.
     [inbox] Ein Consumer, der Duplikate an ihrer Nachrichten-ID erkennt.
     [workers] Zwei Worker holen Zahlungen aus einer Queue und bezahlen bei einer Bank.

@@ -130,5 +130,6 @@ breach-overtaken = überholt
 breach-dead = aufgegeben
 breach-blocked = blockiert
 breach-stuck = bleibt liegen
+breach-stays = bleibt { $status }
 breach-value = { $found } statt { $promised }
 breach-size = { $found }, erlaubt: { $allowed }

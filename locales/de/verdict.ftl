@@ -72,12 +72,29 @@ disagree-missing-match = { $key } kam in { $place } an, aber am Ende erfüllt ni
 disagree-missing-sent = { $key } ging an { $place }, aber am Ende fehlt in { $other } der Eintrag dazu.
 growth = Am Ende hat { $place } { $found } Einträge; versprochen waren höchstens { $allowed }.
 growth-changes = Das Versprechen zählt { $found } Änderungen in { $place } und erlaubt höchstens { $allowed }.
-growth-matching = Am Ende erfüllen { $found } Einträge in { $place } die Bedingung des Versprechens; erlaubt sind höchstens { $allowed }.
+growth-matching = Am Ende hat { $place } { $found } Einträge mit { $condition }; erlaubt sind höchstens { $allowed }.
+
+## Status
+
+status-word = „{ $status }“
+status-or = { $others } oder { $last }
+status-stays = { $item } bleibt im Status „{ $status }“ und erreicht nie { $never }.
+status-never = { $item } erreicht nie den Status { $never }.
+status-differs = { $side ->
+    [cause] { $item } hat den Status „{ $status }“, aber für { $entry } dazu gilt das nicht.
+   *[effect] { $item } hat nicht den Status „{ $status }“, aber für { $entry } dazu ist er gesetzt.
+}
+status-all-end = { $one } endet immer als { $ends }
+status-some-do-not-end = { $items } { $count ->
+    [one] endet
+   *[other] enden
+} nicht als { $ends }
+status-unless = { $ending }, außer bei „{ $status }“
 
 ## Zahlen hinter einem Urteil: "1 order → 1 event"
 
 count-nothing-owed = Nichts gespeichert, nichts gesendet.
-count-nothing-due = Nichts erfüllt die Bedingung des Versprechens.
+count-nothing-due = Für nichts gilt { $condition }, also steht nichts aus.
 count-rows = { $count ->
     [one] 1 Zeile in { $place }
    *[other] { $count } Zeilen in { $place }
@@ -98,7 +115,8 @@ count-dead-letters = { $count ->
     [one] 1 Dead Letter von { $place }
    *[other] { $count } Dead Letters von { $place }
 }
-count-meeting = { $items } mit erfüllter Bedingung
+count-where = { $items } mit { $condition }
+count-excused = ({ $count } „{ $status }“)
 count-in-order = { $items } in der richtigen Reihenfolge
 count-not-in-order = { $items } in falscher Reihenfolge
 count-findings = { $count } { $kind ->
@@ -111,7 +129,6 @@ count-findings = { $count } { $kind ->
    *[wrong-value] falsch
 }
 count-left = { $count } übrig in { $place }
-count-left-where = { $count } mit erfüllter Bedingung übrig in { $place }
 
 ## Hinweise zu einem Lauf
 
@@ -198,8 +215,8 @@ sign-blocks-key = { $count ->
 count-allowed = (erlaubt)
 count-repeat-allowed = (Wiederholung erlaubt)
 count-loss-allowed = (Verlust erlaubt)
-count-value-right = der Wert stimmt
-count-value-wrong = der Wert ist falsch
+count-value-right = gilt: { $condition }
+count-value-wrong = gilt nicht: { $condition }
 promises-in-run = Jedes Versprechen in diesem Lauf:
 promises-more-hold = { $count ->
     [one] 1 weiteres hält

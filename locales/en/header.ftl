@@ -33,10 +33,12 @@ save-file = Save file
 save-all = Save all
 stays-in-browser = Nothing leaves your browser.
 # The templates of a new scenario; `$name` is one of them.
+templates-to-build-on = To build on
 template-title = { $name ->
     [orders] Orders, Kafka, payment provider
     [jobs] Sign-up, job queue, mail
     [ledger] Web hook, SQS, inbox, worker
+    [saga] Saga with a refusal
     [outbox] Outbox
     [inbox] Inbox
     [workers] Queue with two workers
@@ -49,6 +51,7 @@ template-about = { $name ->
     [orders] A whole system: an outbox, three relays, and three consumers that charge each order.
     [jobs] A whole system: two web servers queue a job for each new user, and two workers send the mail.
     [ledger] A whole system: web hooks go through SQS into an inbox, and two workers book them.
+    [saga] A warehouse reserves, and billing can refuse. As its compensation, the warehouse cancels the reservation.
     [outbox] An order and its event in one transaction. A relay publishes the event.
     [inbox] A consumer that detects duplicates by their message id.
     [workers] Two workers take payments from a queue and pay at a bank.

@@ -181,6 +181,7 @@ breach-overtaken = overtaken
 breach-dead = given up
 breach-blocked = blocked
 breach-stuck = stuck
+breach-stays = stays { $status }
 # Arguments: $found, $promised
 breach-value = { $found } instead of { $promised }
 # Arguments: $allowed, $found

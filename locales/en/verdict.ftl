@@ -116,13 +116,37 @@ disagree-missing-sent = { $place } got { $key }, but at the end { $other } has n
 growth = At the end, { $place } has { $found } entries; at most { $allowed } were promised.
 # Arguments: $allowed, $found, $place
 growth-changes = The promise counts { $found } changes in { $place }, and allows at most { $allowed }.
-# Arguments: $allowed, $found, $place
-growth-matching = At the end, { $found } entries in { $place } meet the condition of the promise; at most { $allowed } may.
+# Arguments: $allowed, $condition, $found, $place
+growth-matching = At the end, { $place } has { $found } entries with { $condition }; at most { $allowed } were promised.
+
+## Statuses. `$never` and `$ends` are made of `status-word`.
+
+status-word = { $status }
+# Arguments: $others, $last
+status-or = { $others } or { $last }
+# Arguments: $item, $status, $never
+status-stays = { $item } stays { $status }, and is never { $never }.
+# Arguments: $item, $never
+status-never = { $item } is never { $never }.
+# Arguments: $side, $item, $entry, $status
+status-differs = { $side ->
+    [cause] { $item } is { $status }, but { $entry } for it is not.
+   *[effect] { $item } is not { $status }, but { $entry } for it is.
+}
+# Arguments: $one, $ends
+status-all-end = every { $one } ends as { $ends }
+# Arguments: $count, $items, $ends
+status-some-do-not-end = { $items } { $count ->
+    [one] does
+   *[other] do
+} not end as { $ends }
+# Arguments: $ending, $status
+status-unless = { $ending }, unless { $status }
 
 ## Numbers behind a verdict: "1 order → 1 event"
 
 count-nothing-owed = Nothing saved, nothing sent.
-count-nothing-due = Nothing meets the condition of the promise.
+count-nothing-due = Nothing has { $condition }, so nothing is owed.
 # Arguments: $count, $place
 count-rows = { $count ->
     [one] 1 row in { $place }
@@ -148,7 +172,10 @@ count-dead-letters = { $count ->
     [one] 1 dead letter of { $place }
    *[other] { $count } dead letters of { $place }
 }
-count-meeting = { $items } meeting the condition
+# Arguments: $items, $condition
+count-where = { $items } with { $condition }
+# Arguments: $count, $status
+count-excused = ({ $count } { $status })
 count-in-order = { $items } in order
 count-not-in-order = { $items }, not in order
 # Arguments: $count, $kind
@@ -163,8 +190,6 @@ count-findings = { $count } { $kind ->
 }
 # Arguments: $count, $place
 count-left = { $count } left in { $place }
-# Arguments: $count, $place
-count-left-where = { $count } left in { $place } meeting the condition
 
 ## Notes on a run
 
@@ -296,8 +321,8 @@ sign-blocks-key = { $count ->
 count-allowed = (allowed)
 count-repeat-allowed = (a repeat is allowed)
 count-loss-allowed = (a loss is allowed)
-count-value-right = the value is as promised
-count-value-wrong = the value is wrong
+count-value-right = holds: { $condition }
+count-value-wrong = does not hold: { $condition }
 promises-in-run = Each promise in this run:
 promises-more-hold = { $count ->
     [one] 1 more holds

@@ -20,7 +20,7 @@ use crate::app::picture::component::SystemPicture;
 use crate::app::result::component::Verdict;
 use crate::app::saved::SavedMessage;
 use crate::app::saved::component::Resume;
-use crate::app::switches::component::{Switches, beside_title};
+use crate::app::switches::component::{Connector, Switches, beside_title};
 use crate::app::timeline::component::Timeline;
 use crate::app::ui::browser;
 use crate::app::{Model, PageMessage, Redraw, View};
@@ -258,7 +258,7 @@ impl Page {
             .switches
             .menu
             .as_ref()
-            .and_then(|menu| Some(menu.part.as_ref()?.key.clone()));
+            .and_then(|menu| Some(menu.part.as_ref()?.selected.clone()));
         let listing = view.lesson.as_ref().and_then(|lesson| lesson.listing.clone());
         html! {
             <>
@@ -273,6 +273,7 @@ impl Page {
                     <section class="picture-place" aria-label={texts::picture_title(language)}>
                         <SystemPicture {language} picture={view.picture.clone()} {open_menu} {selected}
                             show_rows={has_panels.then(|| send.show_rows.clone())} />
+                        <Connector drops={view.switches.drops.clone()} send={&send.switches} />
                     </section>
                 </div>
                 <div class="listing-place">{ for listing.map(|listing| html! { <LessonProgram {language} {listing} /> }) }</div>

@@ -7,6 +7,7 @@
 mod choices;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+mod connection;
 mod featured;
 mod menu;
 mod row;
@@ -16,6 +17,7 @@ mod stops;
 mod update;
 pub mod view;
 
+pub use connection::ConnectionMessage;
 pub use menu::{MENU, MenuMessage};
 pub use state::SwitchesState;
 pub use stops::Stops;

@@ -90,6 +90,7 @@ fn view_after(model: &Model, before: Option<&View>) -> View {
     let first = || {
         vec![
             saved::view::group(&model.saved, session, model.comparison.texts()),
+            saved::view::templates_group(session.language),
             lesson::view::picker(&model.lesson, session),
         ]
     };

@@ -89,6 +89,7 @@ pub fn suggestions(scenario: &Scenario, notes: &[Note]) -> Vec<Suggestion> {
     };
     let tried = |about, kind| {
         let promise = Promise {
+            condition: "".into(),
             line: 0,
             kind,
             unless: Vec::new(),

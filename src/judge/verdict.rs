@@ -8,7 +8,8 @@
 //! The kinds of findings, worst first:
 //! - *phantom*: an effect without a committed cause. A row or an outside call must also come after the commit of its cause; a queued
 //!   message may precede it;
-//! - *lost*: a cause without effect at the end that is in no `waiting in` set and in no dead-letter queue;
+//! - *lost*: a cause without effect at the end that is in no `waiting in` set and in no dead-letter queue. If a status would excuse it, and
+//!   its row has none of the final statuses that a promise names, it is only *stuck*;
 //! - *duplicate*: two or more effects of one cause; equal causes count as one;
 //! - *wrong value*: a `value` promise is false at the end, or two sets do not agree then;
 //! - *out of order*: for one key, the first effect of a later item precedes the first effect of an earlier item;
@@ -61,6 +62,7 @@ mod repetition;
 mod sentence;
 mod signature;
 mod spanned;
+mod statuses;
 mod strikes;
 pub(crate) mod subject;
 mod subject_names;
@@ -90,6 +92,7 @@ pub(crate) use promise_rows::PromiseRows;
 pub use sentence::{beside_failure, headline, healthy, sentence};
 pub(crate) use signature::is_final_result;
 pub use signature::signature;
+pub(crate) use statuses::status_of;
 pub(crate) use strikes::OtherRuns;
 pub(crate) use subject::shown_key;
 
@@ -303,6 +306,7 @@ impl<'a> CheckContext<'a> {
             let violations = self.violations(promise).into_iter();
             findings.extend(violations.map(|violation| violation.finding(index, promise.line)));
         }
+        statuses::drop_undecided_losses(&mut findings, self.scenario);
         findings.sort_shared_by_key(|finding| finding.kind);
         findings
     }

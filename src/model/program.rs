@@ -9,6 +9,7 @@ mod design;
 mod fault;
 mod finding;
 pub(crate) mod id_series;
+pub(crate) mod inputs;
 mod intake;
 mod lookup;
 mod missing_site;
@@ -34,8 +35,8 @@ pub use fault::{
 };
 pub use finding::{ExpectedFinding, FindingKind};
 pub use intake::Intake;
-pub(crate) use lookup::TableColumn;
 pub use lookup::{InstanceId, Party, StepId};
+pub(crate) use lookup::{TableColumn, is_status};
 pub use missing_site::MissingSite;
 pub use promise::{
     CAUSE, EFFECT, EffectCount, OWN, Promise, PromiseKind, PromiseScope, Relation, RowSet, Sentence, SentencePart,
@@ -138,4 +139,22 @@ pub struct Outside {
     pub record: TableSchema,
     /// Time from arrival to effect.
     pub takes: Millis,
+    pub callback: Option<Callback>,
+}
+
+/// A web hook: the message that an outside party sends for each call that it carries out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Callback {
+    pub queue: u16,
+    pub after: Option<Millis>,
+}
+
+impl Callback {
+    /// The field in which the message has a column of the call. Its `id` is its own.
+    pub(crate) fn field_of(column: &Name) -> Name {
+        match &**column {
+            "id" => "call_id".into(),
+            _ => column.clone(),
+        }
+    }
 }

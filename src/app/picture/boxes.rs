@@ -2,6 +2,7 @@
 
 use crate::base::texts::{self, Language};
 use crate::base::xml::escaped;
+use crate::change::edits::building::can_take_key;
 use crate::export::picture::{Frame, Layout, Wiring};
 use crate::model::program::Program;
 use crate::model::program::part::Part;
@@ -12,28 +13,57 @@ const PLUS: i32 = 8;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PictureBox {
     part: Part,
-    /// `service:Shop`.
+    /// The number of the input whose line it is.
+    input: Option<usize>,
+    /// `service:Shop`, or `service:Shop/2`.
     pub key: String,
     /// "Menu of Shop, service". A database or broker has none: its parts have.
     pub label: Option<String>,
+    /// It has a "+".
+    takes_additions: bool,
 }
 
-pub(super) fn boxes(wiring: &Wiring, program: &Program, language: Language) -> Vec<PictureBox> {
-    let of_part = |part: Part| {
-        let label = texts::menu_of(language, &part.name(program), &texts::part_kind(language, part.kind()));
-        PictureBox {
+pub(super) fn boxes(wiring: &Wiring, has_cards: bool, program: &Program, language: Language) -> Vec<PictureBox> {
+    let mut boxes = Vec::new();
+    for part in wiring.parts() {
+        let (key, name) = (part.key(program), part.name(program));
+        let label = texts::menu_of(language, &name, &texts::part_kind(language, part.kind()));
+        boxes.push(PictureBox {
             part,
-            key: part.key(program),
+            input: None,
+            key: key.clone(),
             label: part.members(program).is_empty().then_some(label),
-        }
-    };
-    wiring.parts().into_iter().map(of_part).collect()
+            takes_additions: match part {
+                Part::Outside(_) => can_take_key(name),
+                _ => matches!(part, Part::Service(_) | Part::Queue(_)),
+            },
+        });
+        boxes.extend(
+            wiring
+                .inputs_of(part)
+                .filter(|_| has_cards)
+                .map(|(input, line)| PictureBox {
+                    part,
+                    input: Some(input),
+                    key: Part::key_of_input(&key, input),
+                    label: Some(texts::menu_of_input(language, &name, &line)),
+                    takes_additions: true,
+                }),
+        );
+    }
+    boxes
 }
 
 /// Returns SVG elements: for each box an outline, its wires, and a "+" if one can add to it. The stylesheet says when they show.
 pub fn marks(boxes: &[PictureBox], wiring: &Wiring, layout: &Layout, selected: Option<&str>) -> String {
+    // An input without a line is shown by its service.
+    let has_box = |key: &&str| boxes.iter().any(|own| own.key == *key);
+    let selected = selected.filter(has_box).or(selected.map(|key| Part::split_key(key).0));
     let mark = |own: &PictureBox| {
-        let frame = layout.frame_of(wiring, own.part)?;
+        let (frame, wires) = match own.input {
+            Some(input) => layout.input_line(wiring, own.part, input)?,
+            None => (layout.frame_of(wiring, own.part)?, layout.wires_of(wiring, own.part)),
+        };
         let Frame {
             x, y, width, height, ..
         } = frame;
@@ -43,20 +73,18 @@ pub fn marks(boxes: &[PictureBox], wiring: &Wiring, layout: &Layout, selected: O
             ""
         };
         let plus = match own.part {
+            _ if !own.takes_additions => String::new(),
+            _ if own.input.is_some() => plus(frame.right() - PLUS, frame.y + height / 2, PLUS - 2, layout),
             // The lines of a card are close together.
-            Part::Service(_) | Part::Queue(_) if layout.has_cards => {
-                plus(frame.right() + 2, frame.y + 2, PLUS - 2, layout)
-            }
-            Part::Service(_) => plus(frame.right(), frame.y + 1, PLUS, layout),
+            _ if layout.has_cards => plus(frame.right() + 2, frame.y + 2, PLUS - 2, layout),
             // Clear of the count at the end of its title.
             Part::Queue(_) => plus(frame.right() + 3, frame.y + 1, PLUS - 2, layout),
-            _ => String::new(),
+            _ => plus(frame.right(), frame.y + 1, PLUS, layout),
         };
         Some(format!(
             "<g class=\"picture-part{selected}\" data-part=\"{}\"><rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"7\"/>{plus}</g>\
-             <path class=\"picture-wires\" d=\"{}\"/>",
+             <path class=\"picture-wires\" d=\"{wires}\"/>",
             escaped(&own.key),
-            layout.wires_of(wiring, own.part)
         ))
     };
     boxes.iter().filter_map(mark).collect()

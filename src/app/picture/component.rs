@@ -60,7 +60,7 @@ impl SystemPicture {
 
     fn fit_into(&mut self, picture: &PictureView, height: Option<i32>) {
         self.layout = fit::layout(picture, self.width, height);
-        self.shown_size = fit::shown_size(picture, &self.layout, self.width, height);
+        self.shown_size = fit::shown_size(&self.layout, self.width, height);
     }
 
     fn is_too_high(&self) -> bool {
@@ -108,7 +108,7 @@ impl Component for SystemPicture {
             wanted: fit::wanted_height(picture, width),
             is_wanted_new: false,
             is_new: true,
-            shown_size: fit::shown_size(picture, &layout, width, None),
+            shown_size: fit::shown_size(&layout, width, None),
             layout,
             travel: None,
             _listeners: listeners,
@@ -130,7 +130,7 @@ impl Component for SystemPicture {
     fn changed(&mut self, ctx: &Context<Self>, before: &SystemPictureProps) -> bool {
         let (before, now) = (&before.picture, &ctx.props().picture);
         self.is_new |= before != now;
-        if (&before.wiring, &before.room, before.is_own) != (&now.wiring, &now.room, now.is_own) {
+        if (&before.wiring, &before.room) != (&now.wiring, &now.room) {
             self.lay_out(
                 now,
                 before.wiring != now.wiring || !same_design(&before.text, &now.text),

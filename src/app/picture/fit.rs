@@ -19,13 +19,13 @@ fn scale(fitting: i32) -> i32 {
 }
 
 pub fn has_cards(picture: &PictureView) -> bool {
-    Layout::takes_cards(&picture.wiring, &picture.room)
+    picture.room.has_cards
 }
 
 /// The height that the timeline leaves free if it can: that of boxes with all their rows, or of cards with a line for each table.
 pub fn wanted_height(picture: &PictureView, width: i32) -> i32 {
     let whole = Layout::of(&picture.wiring, &picture.room, width);
-    let (shown_width, shown_height) = shown_size(picture, &whole, width, None);
+    let (shown_width, shown_height) = shown_size(&whole, width, None);
     shown_height
         + if whole.has_cards && shown_width > width {
             SIGNS
@@ -42,19 +42,13 @@ pub fn layout(picture: &PictureView, width: i32, height: Option<i32>) -> Layout 
 
     let whole = Layout::of(&picture.wiring, &picture.room, width);
     match height.filter(|height| *height < whole.height) {
-        Some(height) => match Layout::within(&picture.wiring, &picture.room, width, height) {
-            // To build on a system one needs all of its boxes, and the zigzag is lower than the columns.
-            layout if picture.is_own && 100 * height < SMALLEST_PERCENT * layout.height => {
-                Layout::as_zigzag(&picture.wiring, &picture.room, width, height)
-            }
-            layout => layout,
-        },
+        Some(height) => Layout::within(&picture.wiring, &picture.room, width, height),
         None => whole,
     }
 }
 
-/// Cards, a zigzag or a system of the reader's own are drawn smaller if they are a little too large for their room, and else scroll.
-pub fn shown_size(picture: &PictureView, layout: &Layout, width: i32, height: Option<i32>) -> (i32, i32) {
+/// Cards and a zigzag are drawn smaller if they are a little too large for their room, and else scroll.
+pub fn shown_size(layout: &Layout, width: i32, height: Option<i32>) -> (i32, i32) {
     if layout.has_cards {
         let by_height = height.map_or(100, |height| 100 * height / layout.height.max(1));
         let fitting = by_height.min(100 * width / layout.width.max(1));
@@ -64,9 +58,7 @@ pub fn shown_size(picture: &PictureView, layout: &Layout, width: i32, height: Op
         return (shown(layout.width), shown(layout.height));
     }
 
-    let tall = height
-        .filter(|_| layout.is_upright || picture.is_own)
-        .unwrap_or(layout.height);
+    let tall = height.filter(|_| layout.is_upright).unwrap_or(layout.height);
     let by_height = (100 * tall / layout.height.max(1)).max(SMALLEST_PERCENT);
     let percent = scale(100 * width / layout.width.max(1)).min(by_height);
     (layout.width * percent / 100, layout.height * percent / 100)

@@ -53,8 +53,12 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
         PlayHead::End | PlayHead::At(_) => Moment::End,
     };
     let is_beyond = journeys.is_cut() && moment >= Moment::After(Lineage::EVENTS_MAX);
-    let wiring = run.wiring();
-    let before = before.filter(|before| *before.wiring == wiring);
+    // The cards of a saga cost a run, and a moved fault does not change them.
+    let dragged =
+        before.filter(|before| context.session.is_dragging() && same_design(&before.text, &context.loaded.text));
+    let unchanged = dragged.filter(|before| before.wiring.is_excerpt() == context.loaded.excerpt().is_some());
+    let wiring = unchanged.map_or_else(|| Rc::new(run.wiring()), |before| before.wiring.clone());
+    let before = before.filter(|before| before.wiring == wiring);
     let scene = Scene::of(&run, &wiring, moment);
     let assessment = &context.run.assessment;
     let effect = match assessment
@@ -74,6 +78,7 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
         };
     }
     let room = Room::of(&run, &wiring);
+    let has_cards = room.has_cards;
     let is_same_design = |before: &&PictureView| same_design(&before.text, &context.loaded.text);
     let follow = |item| {
         (
@@ -87,10 +92,10 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
             None => room,
         }),
         spoken: picture::spoken(&wiring, &scene, language).into(),
-        boxes: boxes(&wiring, context.program, language).into(),
+        boxes: boxes(&wiring, has_cards, context.program, language).into(),
         is_own: scenarios::find(&scenario.id).is_none(),
         is_dragged: false,
-        wiring: Rc::new(wiring),
+        wiring,
         scene,
         effect,
         text: context.loaded.text.clone(),

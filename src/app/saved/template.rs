@@ -20,8 +20,11 @@ enum TemplateSource {
 /// The name of the template that the reader builds on by clicking.
 const BUILT: &str = "system";
 
+/// The name of the template that *Examples* lists, too. No preset has services that answer and refuse.
+pub(super) const SAGA: &str = "saga";
+
 /// In the sequence of the page.
-pub const TEMPLATES: [Template; 10] = [
+pub const TEMPLATES: [Template; 11] = [
     Template {
         name: BUILT,
         source: TemplateSource::Text(include_str!("templates/system.crash")),
@@ -37,6 +40,10 @@ pub const TEMPLATES: [Template; 10] = [
     Template {
         name: "ledger",
         source: TemplateSource::Text(include_str!("templates/ledger.crash")),
+    },
+    Template {
+        name: SAGA,
+        source: TemplateSource::Text(include_str!("templates/saga.crash")),
     },
     Template {
         name: "outbox",

@@ -1,10 +1,10 @@
 //! The reader's scenarios and the templates, ready to be shown.
 
 use super::state::{SavedScenario, SavedState};
-use super::template::TEMPLATES;
+use super::template::{SAGA, TEMPLATES, Template};
 use crate::app::core::design_text::{same_design, scenario_id};
 use crate::app::core::kept::KeptKey;
-use crate::app::core::presets::{self, PickerGroup, PresetEntry, SearchTexts, facet_names, in_language};
+use crate::app::core::presets::{self, Facets, PickerGroup, PresetEntry, SearchTexts, facet_names, in_language};
 use crate::app::core::session::{Greeting, Overlay, Session};
 use crate::app::core::values::Opening;
 use crate::base::texts::{self, Language};
@@ -111,7 +111,40 @@ fn scenarios(state: &SavedState, session: &Session) -> Vec<SavedEntry> {
     entries
 }
 
-/// The same scenarios for the picker: for its search, or as designs to add to the `compared` ones.
+/// The templates that the picker lists beside the presets.
+pub fn templates_group(language: Language) -> PickerGroup {
+    let in_all_languages =
+        |words: fn(Language, &str) -> &'static str| Language::ALL.map(|any| words(any, SAGA)).join(" ");
+    let entry = |template: &Template| PresetEntry {
+        id: format!("template-{}", template.name).into(),
+        opening: template.opening(language),
+        title: texts::template_title(language, template.name).to_owned(),
+        about: texts::template_about(language, template.name).to_owned(),
+        kind: String::new(),
+        facets: Facets::default(),
+        verdict: String::new(),
+        expected: None,
+        number: String::new(),
+        is_story: false,
+        search: SearchTexts {
+            names: in_all_languages(texts::template_title),
+            facts: in_all_languages(texts::template_about),
+            about: String::new(),
+        },
+        open: false,
+    };
+    PickerGroup {
+        title: texts::templates_to_build_on(language).to_owned(),
+        is_search_only: false,
+        presets: TEMPLATES
+            .iter()
+            .filter(|template| template.name == SAGA)
+            .map(entry)
+            .collect(),
+    }
+}
+
+/// The saved scenarios for the picker: for its search, or as designs to add to the `compared` ones.
 pub fn group(state: &SavedState, session: &Session, compared: &[Rc<str>]) -> PickerGroup {
     let is_adding = session.overlay == Some(Overlay::Adding);
     let entry = |(entry, saved): (SavedEntry, &SavedScenario)| PresetEntry {

@@ -12,10 +12,12 @@ use slider::Slider;
 use std::rc::Rc;
 use yew::prelude::*;
 
+mod connector;
 mod menu;
 mod name_field;
 mod slider;
 
+pub use connector::Connector;
 pub use menu::BoxMenu;
 
 #[derive(PartialEq, Properties)]
@@ -30,7 +32,7 @@ pub struct SwitchesProps {
 #[component]
 pub fn Switches(props: &SwitchesProps) -> Html {
     let (language, send) = (props.language, &props.send);
-    let SwitchesView { row, menu, tray } = &*props.switches;
+    let SwitchesView { row, menu, tray, .. } = &*props.switches;
     let entries = Vec::from_iter(row.iter().filter(|row| row.is_task).flat_map(|row| &row.entries));
     let tray = tray.as_ref().filter(|_| menu.is_none());
     let opened = tray.filter(|tray| !tray.is_fixed);

@@ -2,8 +2,9 @@
 
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::session::{NoticeKind, Overlay, Session};
-use crate::change::edits::building::{self, Additions, NameProblem, Named, Obstacle};
+use crate::change::edits::building::{self, Additions, Draft, NameProblem, Named, Obstacle};
 use crate::model::program::Program;
+use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
 
 pub const MENU: Overlay = Overlay::Dialog("box-menu");
@@ -14,6 +15,8 @@ pub enum MenuMessage {
     Open(String),
     /// Closes the menu, and no other dialog.
     Close,
+    /// Shows the additions to another input of its service.
+    ChooseInput(usize),
     /// Makes the addition with this number.
     Add(usize),
     Rename(String),
@@ -23,6 +26,8 @@ pub enum MenuMessage {
     RenameTopic(String),
     /// Renames the first table of a service.
     RenameTable(String),
+    /// The present name of a status, and the new one.
+    RenameStatus(String, String),
     Remove,
     /// Puts the crash at the worst point of the service.
     Crash,
@@ -37,6 +42,7 @@ impl MenuMessage {
                 | MenuMessage::RenameOwner(_)
                 | MenuMessage::RenameTopic(_)
                 | MenuMessage::RenameTable(_)
+                | MenuMessage::RenameStatus(..)
         )
     }
 }
@@ -47,7 +53,11 @@ pub(super) struct Menu {
     pub number: u32,
     /// The key of its part; none for *Design*.
     pub part: Option<String>,
-    /// An addition has just made the part, so its name is offered for typing over.
+    /// The input of a service that was clicked. Without one, the additions are those of the first.
+    pub input: Option<usize>,
+    /// The statuses that it offers for typing over.
+    pub statuses: Vec<String>,
+    /// An addition has just made the part or input, so its name is offered for typing over.
     pub is_new: bool,
     /// The answer to the last click, if the picture does not show it.
     pub note: Option<MenuNote>,
@@ -58,22 +68,25 @@ pub(super) struct Menu {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum MenuNote {
     NotRenamed(Named, String, NameProblem),
+    StatusNotRenamed(String, NameProblem),
     /// The name that a part has kept and the reason, in the menu that an addition has opened since.
     KeptName(String, Box<MenuNote>),
     /// With its new name, an outside party can take an idempotency key, or no longer can.
     TakesKey(bool),
     NotRemoved(Obstacle),
     NotAdded,
-    /// The promise of a new consumer has replaced that of the queue with this name.
+    /// The promise of a new consumer or reader has replaced that of the queue with this name.
     ReplacedPromise(String),
 }
 
 impl Menu {
     /// The menu that follows this one.
-    pub fn next(&self, part: Option<String>) -> Menu {
+    pub fn next(&self, key: Option<&str>) -> Menu {
+        let (part, input) = key.map(Part::split_key).unzip();
         Menu {
             number: self.number.wrapping_add(1),
-            part,
+            part: part.map(str::to_owned),
+            input: input.flatten(),
             ..Menu::default()
         }
     }
@@ -82,29 +95,50 @@ impl Menu {
         Part::find(program, self.part.as_ref()?)
     }
 
+    /// The service and the number of the input that *Remove* takes: a `receive` that was clicked, beside other inputs.
+    pub fn removable_input(&self, program: &Program) -> Option<(u16, usize)> {
+        let (Part::Service(service), input) = self.part_in(program).zip(self.input)? else {
+            return None;
+        };
+        let inputs = ServiceInput::all(program, service);
+        (inputs.len() > 1 && inputs.get(input)?.queue(program).is_some()).then_some((service, input))
+    }
+
+    fn current_additions(&mut self, session: &Session) -> Option<&mut Additions> {
+        let is_current = self.has_additions_for(session);
+        self.additions.as_mut().filter(|_| is_current)
+    }
+
+    fn has_additions_for(&self, session: &Session) -> bool {
+        let additions = self.additions.as_ref();
+        additions.is_some_and(|additions| {
+            additions.text == session.loaded.text && additions.input == self.input.unwrap_or(0)
+        })
+    }
+
     /// True until a run has checked each addition to the open text.
     pub fn is_pending(&self, session: &Session) -> bool {
-        let is_done = |additions: &Additions| additions.text == session.loaded.text && !additions.is_pending();
-        self.part_in(session.loaded.program()).is_some() && !self.additions.as_ref().is_some_and(is_done)
+        let is_done = self.has_additions_for(session) && !self.additions.as_ref().is_some_and(Additions::is_pending);
+        self.part_in(session.loaded.program()).is_some() && !is_done
     }
 
     /// Computes one slice.
     pub fn advance(&mut self, session: &Session) {
-        match &mut self.additions {
-            Some(additions) if additions.text == session.loaded.text => additions.advance(),
-            _ => self.find_additions(session),
+        match self.current_additions(session) {
+            Some(additions) => additions.advance(),
+            None => self.find_additions(session),
         }
     }
 
     fn find_additions(&mut self, session: &Session) {
-        let loaded = &session.loaded;
-        if self
-            .additions
-            .as_ref()
-            .is_none_or(|additions| additions.text != loaded.text)
+        let (loaded, input) = (&session.loaded, self.input.unwrap_or(0));
+        if let Some(part) = self
+            .part_in(loaded.program())
+            .filter(|_| !self.has_additions_for(session))
         {
-            let part = self.part_in(loaded.program());
-            self.additions = part.map(|part| Additions::of(&loaded.text, &loaded.current_scenario(), part));
+            let scenario = loaded.current_scenario();
+            self.statuses = building::statuses_of(&loaded.text, &scenario, part, input);
+            self.additions = Some(Additions::of(&loaded.text, &scenario, part, input));
         }
     }
 
@@ -119,6 +153,10 @@ impl Menu {
             (MenuMessage::Close, _) if is_open => vec![Command::Show(None)],
             (MenuMessage::Close, _) | (_, None) => Vec::new(),
             (MenuMessage::ShowInProgram, Some(part)) => show_in_program(part, session),
+            (MenuMessage::ChooseInput(input), Some(_)) => {
+                (self.input, self.is_new, self.note) = (Some(input), false, None);
+                Vec::new()
+            }
             _ if session.is_outdated() => vec![Command::Notify(NoticeKind::ErrorsFirst)],
             (MenuMessage::Add(number), Some(part)) => self.add(part, number, session),
             (MenuMessage::Rename(name), Some(part)) => self.rename(Some(Named::Part(part)), &name, session),
@@ -127,6 +165,7 @@ impl Menu {
             }
             (MenuMessage::RenameTopic(name), Some(part)) => self.rename(Named::topic_of(program, part), &name, session),
             (MenuMessage::RenameTable(name), Some(part)) => self.rename(Named::table_of(program, part), &name, session),
+            (MenuMessage::RenameStatus(old, new), Some(_)) => self.rename_status(&old, new.trim(), session),
             (MenuMessage::Remove, Some(part)) => self.remove(part, session),
             (MenuMessage::Crash, Some(Part::Service(service))) => {
                 vec![Command::Show(None), Command::CrashService(service)]
@@ -138,6 +177,7 @@ impl Menu {
     /// A database or broker with one part stands for that part.
     fn open(&mut self, key: &str, session: &Session) -> Vec<Command> {
         let program = session.loaded.program();
+        let (key, input) = Part::split_key(key);
         let Some(part) = Part::find(program, key).filter(|_| session.has_menus()) else {
             return Vec::new();
         };
@@ -145,7 +185,8 @@ impl Menu {
             [only] => only,
             _ => part,
         };
-        *self = self.next(Some(part.key(program)));
+        *self = self.next(Some(&part.key(program)));
+        self.input = input;
         vec![Command::Show(Some(MENU))]
     }
 
@@ -156,10 +197,15 @@ impl Menu {
             self.note = Some(MenuNote::NotAdded);
             return Vec::new();
         };
+        self.apply(part, addition, session)
+    }
+
+    /// `part` is the one to which it is added.
+    pub fn apply(&mut self, part: Part, addition: Draft, session: &Session) -> Vec<Command> {
         let last_note = self.note.take();
-        if addition.new_part.is_some() {
-            *self = self.next(addition.new_part);
-            self.is_new = true;
+        if let Some(key) = &addition.new_part {
+            *self = self.next(Some(key));
+            self.is_new = self.input.is_none() || addition.new_status.is_some();
         }
         if addition.replaces_promise {
             let queue = part.name(session.loaded.program());
@@ -200,11 +246,30 @@ impl Menu {
         }
     }
 
+    fn rename_status(&mut self, old: &str, new: &str, session: &Session) -> Vec<Command> {
+        self.note = None;
+        if new == old {
+            return Vec::new();
+        }
+        match building::renamed_status(&session.text, &session.loaded.current_scenario(), old, new) {
+            Ok(text) => vec![Command::Edit(text.into())],
+            Err(problem) => {
+                self.note = Some(MenuNote::StatusNotRenamed(new.to_owned(), problem));
+                Vec::new()
+            }
+        }
+    }
+
     fn remove(&mut self, part: Part, session: &Session) -> Vec<Command> {
         if matches!(part, Part::Database(_) | Part::Broker(_)) {
             return Vec::new();
         }
-        match building::without(&session.text, &session.loaded.current_scenario(), part) {
+        let scenario = session.loaded.current_scenario();
+        let rest = match self.removable_input(&scenario.program) {
+            Some((service, input)) => building::without_input(&session.text, &scenario, service, input),
+            None => building::without(&session.text, &scenario, part),
+        };
+        match rest {
             Ok(text) => vec![Command::Show(None), Command::Edit(text.into())],
             Err(obstacle) => {
                 self.note = Some(MenuNote::NotRemoved(obstacle));

@@ -7,8 +7,10 @@ use crate::base::sorting::{Inserting, SharedSort};
 use crate::change::bound::{self, Number, NumberKind};
 use crate::change::edits::building::declared_lines;
 use crate::change::edits::switches::{self, Switch, SwitchKind};
-use crate::model::program::Program;
+use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
+use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{Program, TriggerKind};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -22,6 +24,8 @@ pub struct SwitchRow {
     pub featured: Option<String>,
     /// For the key of an entry, the key of the part that it belongs to. A number of a fault has none.
     pub owners: BTreeMap<String, String>,
+    /// For the key of a switch that changes one `receive`, the number of that input.
+    pub inputs: BTreeMap<String, usize>,
 }
 
 #[derive(Debug)]
@@ -64,7 +68,12 @@ impl SwitchRow {
         entries.sort_shared_by_key(SwitchEntry::place);
         let (program, declared) = (&*scenario.program, declared_lines(text, scenario));
         let owner = |entry: &SwitchEntry| Some((entry.key(), entry.owner(program, &declared)?.key(program)));
+        let input = |entry: &SwitchEntry| match entry {
+            SwitchEntry::Switch(switch) => Some((switch.key(), receiver_at(program, switch.line())?)),
+            SwitchEntry::Number(_) => None,
+        };
         SwitchRow {
+            inputs: entries.iter().filter_map(input).inserted(),
             owners: entries.iter().filter_map(owner).inserted(),
             text: text.clone(),
             featured: featured_key(text, entries.iter().map(SwitchEntry::key)),
@@ -75,6 +84,21 @@ impl SwitchRow {
     pub fn offered<'r>(&'r self, offered: &Offered) -> Vec<&'r SwitchEntry> {
         self.entries.iter().filter(|entry| entry.is_in(offered)).collect()
     }
+}
+
+/// The number of the input that has this line, if that is a `receive`.
+fn receiver_at(program: &Program, line: u32) -> Option<usize> {
+    let first_line = |block: &TriggerBlock| block.service(program).triggers[usize::from(block.trigger)].line;
+    let service = program.services.iter().rposition(|service| service.line <= line)?;
+    let above =
+        TriggerBlock::all(program).filter(|block| usize::from(block.service) == service && first_line(block) <= line);
+    let block = above.max_by_key(first_line)?;
+    let is_inside = first_line(&block) == line
+        || block
+            .range(program)
+            .any(|pc| block.service(program).code[pc as usize].line() == Some(line));
+    ServiceInput::number_of(program, block)
+        .filter(|_| is_inside && matches!(block.kind(program), TriggerKind::Receive { .. }))
 }
 
 impl SwitchEntry {

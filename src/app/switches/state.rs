@@ -1,6 +1,7 @@
 //! The row, the open menu, the open tray, and the slider under the pointer.
 
 use super::choices::Choices;
+use super::connection::Connection;
 use super::menu::{MENU, Menu};
 use super::row::{SwitchEntry, SwitchRow};
 use super::slider::Slider;
@@ -25,6 +26,8 @@ pub struct SwitchesState {
     pub(super) tray: Option<Tray>,
     /// The menu that was opened last. The session says whether it still is.
     pub(super) menu: Menu,
+    /// The "+" that a pointer holds.
+    pub(super) connection: Option<Connection>,
     /// The value that is previewed while a pointer holds the slider.
     pub(super) slide: Option<i64>,
 }
@@ -54,13 +57,19 @@ impl SwitchesState {
         session.controls().shows_outcomes && self.tray.as_ref().is_some_and(is_pending)
     }
 
-    /// True while the open menu waits for runs of its additions.
+    /// True while the open menu, or a dragged "+", waits for runs of its additions.
     pub fn needs_additions(&self, session: &Session) -> bool {
-        session.overlay == Some(MENU) && self.menu.is_pending(session)
+        match &self.connection {
+            Some(connection) => connection.additions.is_pending(),
+            None => session.overlay == Some(MENU) && self.menu.is_pending(session),
+        }
     }
 
     pub fn check_additions(&mut self, session: &Session) {
-        self.menu.advance(session);
+        match &mut self.connection {
+            Some(connection) => connection.additions.advance(),
+            None => self.menu.advance(session),
+        }
     }
 
     pub fn find_row(&mut self, session: &Session) {
@@ -82,6 +91,8 @@ impl SwitchesState {
         if session.is_dragging() {
             return None;
         }
+        self.connection
+            .take_if(|connection| connection.additions.text != session.loaded.text);
         let has_part = self.menu.part.is_none() || self.menu.part_in(session.loaded.program()).is_some();
         let is_open = session.overlay == Some(MENU);
         let stays_open = is_open && has_part && session.has_menus();

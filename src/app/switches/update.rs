@@ -1,6 +1,7 @@
 //! Every choice and every value is an edit of the text.
 
 use super::choices::SwitchInText;
+use super::connection::{self, ConnectionMessage};
 use super::menu::{MENU, MenuMessage};
 use super::state::SwitchesState;
 use crate::app::core::command::Command;
@@ -17,6 +18,7 @@ pub enum SwitchesMessage {
     /// Opens *Design*, with the tray of this key.
     OpenDesign(Option<String>),
     Menu(MenuMessage),
+    Connection(ConnectionMessage),
     /// Takes the choice of this name in the open tray.
     Take(String),
     /// Previews a value while a pointer holds the slider.
@@ -62,6 +64,9 @@ pub fn update(state: &mut SwitchesState, message: SwitchesMessage, session: &Ses
             let commands = state.menu.update(message, session);
             state.open.take_if(|_| state.menu.number != number);
             return commands;
+        }
+        SwitchesMessage::Connection(message) => {
+            return connection::update(&mut state.connection, &mut state.menu, message, session);
         }
         SwitchesMessage::SlideEnd | SwitchesMessage::SlideCancel => {
             return end_slide(state, message == SwitchesMessage::SlideEnd);

@@ -14,9 +14,11 @@ use crate::judge::verdict::Verdict;
 use crate::model::program::{FindingKind, Party};
 use std::rc::Rc;
 
+mod connection;
 mod menu;
 mod slider;
 
+pub use connection::DropView;
 pub use menu::{AdditionGroup, AdditionView, BoxView, EntryGroup, MenuView};
 pub use slider::{BoundStripView, RunButton, Segment, SliderMark, SliderView, Summary};
 
@@ -25,6 +27,8 @@ pub struct SwitchesView {
     /// None if there is nothing to offer. Until the entries are found, it is empty and keeps their place.
     pub row: Option<Rc<RowView>>,
     pub menu: Option<Rc<MenuView>>,
+    /// For each part, while a "+" is dragged.
+    pub drops: Rc<[DropView]>,
     pub tray: Option<Rc<TrayView>>,
 }
 
@@ -86,6 +90,11 @@ pub struct ChoiceView {
 pub fn view(state: &SwitchesState, session: &Session) -> SwitchesView {
     let row = row(state, session);
     SwitchesView {
+        drops: state
+            .connection
+            .iter()
+            .flat_map(|held| connection::view(held, session))
+            .collect(),
         menu: menu::view(state, row.as_ref(), session).map(Rc::new),
         row: row.map(Rc::new),
         tray: state.tray.as_ref().map(|own| Rc::new(tray(own, state, session))),

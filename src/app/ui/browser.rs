@@ -36,7 +36,10 @@ mod zoom;
 pub use address::{fragment, is_published, on_fragment, page_address, set_fragment, svg_address};
 pub use band::{KeptHeight, fold_line};
 pub use box_buttons::has_box_button;
-pub use boxes::{announce_boxes, is_over_picture, keep_menu_placed, on_click_beside_menu, part_under, point_at_part};
+pub use boxes::{
+    announce_boxes, is_over_picture, keep_menu_placed, on_click_beside_menu, on_press_of_plus, part_under, place_above,
+    place_of_part, point_at_part,
+};
 pub use cards::{HiddenCard, hidden_cards, on_scroll, reveal_card, reveal_cards};
 pub use clipboard::copy_text;
 pub use field::{
@@ -63,7 +66,7 @@ pub use pointer::{
 pub use scrolling::{
     reveal_first_within, reveal_line, reveal_rightwards, reveal_within, scroll_down_to_line, scroll_to,
 };
-pub use second_click::drop_second_clicks;
+pub use second_click::{drop_next_click, drop_second_clicks};
 pub use sheet::SheetEntry;
 pub use storage::{all_stored, store, store_in_tab, stored, stored_in_tab, stored_keys};
 pub use viewport::{Viewports, lanes_scrolled, timeline_room};

@@ -6,26 +6,33 @@
 //! Words and facts only propose an edit. The compiler and a run without faults decide whether it is made.
 
 mod additions;
+mod answers;
+mod callbacks;
 mod consumers;
 mod draft;
+mod flow;
 mod insertion;
 mod item;
+mod jobs;
 mod named;
 mod names;
 mod places;
 mod promises;
+mod proposals;
+mod refusals;
 mod removal;
 mod renaming;
 mod spelling;
+mod statuses;
 mod steps;
 mod topics;
 mod uses;
 
 pub(crate) use additions::Additions;
-pub(crate) use draft::AdditionKind;
+pub(crate) use draft::{AdditionKind, Draft, Proposal};
 pub(crate) use named::Named;
-pub(crate) use removal::{Obstacle, without};
-pub(crate) use renaming::{NameProblem, renamed};
+pub(crate) use removal::{Obstacle, without, without_input};
+pub(crate) use renaming::{NameProblem, renamed, renamed_status, statuses_of};
 pub(crate) use spelling::without_spaces;
 
 use super::reading::editable::Editable;

@@ -9,5 +9,6 @@ pub(super) mod outbox;
 pub(super) mod passes;
 pub(super) mod relay;
 pub(super) mod requests;
+pub(super) mod statuses;
 pub(super) mod words;
 pub(super) mod work_id;

@@ -224,7 +224,6 @@ impl SwitchKind {
 
 impl Switch {
     /// The line that it is about, from 1.
-    #[cfg(feature = "test-rooms")]
     pub fn line(&self) -> u32 {
         self.line
     }

@@ -39,6 +39,7 @@ pub(super) fn agreement(scenario: &Scenario, row: &OutdatedRow) -> Option<Promis
         None => (matching.clone(), None),
     };
     Some(Promise {
+        condition: "".into(),
         kind: PromiseKind::Agree {
             effect: effect.clone(),
             cause: cause.clone(),

@@ -49,6 +49,17 @@ impl Pairing {
         written(&self.form.condition(effect, column(CAUSE, cause_column)))
     }
 
+    /// The condition that an entry belongs to a cause, given the code of its column and that of the cause's value.
+    pub fn condition(&self, of_column: &str, of_cause: &str) -> String {
+        let effect = self.field.within(column(OWN, &of_column.into()));
+        written(&self.form.condition(effect, column(OWN, &of_cause.into())))
+    }
+
+    /// True if both fields have the same value for one cause.
+    pub fn has_form_of(&self, other: &Pairing) -> bool {
+        self.form == other.form
+    }
+
     /// The pairing of entries that have the value of this field in a column.
     pub fn copied_to(&self, column: &str) -> Pairing {
         Pairing {

@@ -17,6 +17,7 @@ mod batch_retry;
 mod call;
 mod effect;
 mod give_up;
+mod outside_call;
 mod parties;
 mod send;
 mod transaction;

@@ -4,23 +4,30 @@
 //!
 //! | card | lines |
 //! |---|---|
-//! | a database, or a service without one | the services that take work, the tables, then the relays |
+//! | a database, or a service without one | the services that take work, each with its inputs if it has several, the tables, then the relays |
 //! | a topic | its name, then its queues |
 //! | any other queue | the queue, then its consumer groups if it has several |
 //! | an outside party | the party |
 //!
 //! No arrow runs inside a card. An outbox, inbox or relay is only a new line, so a repair keeps the order of the cards.
+//!
+//! A card stands one column behind the card that first gives it work. An *answer* is a message for a service that does not stand behind
+//! its queue. It has no wire: the queue says "↩ Shop", and the service has a line for that input. In a flow with answers, each queue, topic
+//! and outside party has a number, that of its first message in the run without faults. The line of an input repeats it.
 
 mod arrows;
 mod lines;
+mod order;
 
-use super::columns::Columns;
-use super::wires::{self, Wire, WireTarget};
+use super::wires::{Wire, WireTarget};
 use crate::base::sorting::SharedSort;
+use crate::model::program::inputs::ServiceInput;
 use crate::model::program::{Party, Program, Relation, TriggerKind};
+use order::FlowOrder;
+use std::rc::Rc;
 
 pub(super) use arrows::{Arrow, ArrowKind};
-pub(super) use lines::{Card, CardLine, LineId, find};
+pub(super) use lines::{Card, CardLine, InputLine, LineId, find, of_input};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct CardFlow {
@@ -30,10 +37,12 @@ pub(super) struct CardFlow {
     /// The indices of the cards of each column, from the top.
     pub columns: Vec<Vec<usize>>,
     column_of_card: Vec<usize>,
+    /// For each card. Empty in a flow without answers.
+    numbers: Vec<Option<usize>>,
 }
 
 impl CardFlow {
-    pub fn of(program: &Program, wires: &[Wire]) -> CardFlow {
+    pub fn of(program: &Rc<Program>, wires: &[Wire]) -> CardFlow {
         let mut cards = service_cards(program, wires);
         add_lone_databases(program, &mut cards);
         for outside in 0..program.outsides.len() as u16 {
@@ -44,18 +53,69 @@ impl CardFlow {
         }
         add_queues(program, &mut cards);
 
-        let arrows = arrows::all(program, wires, &cards);
-        let columns = columns(program, &cards, &arrows);
+        let between_services = arrows::all(program, wires, &cards);
+        let order = FlowOrder::new(program, &cards, &between_services);
+        let places = order.columns();
+        let is_answer = |arrow: &Arrow| {
+            let is_message =
+                arrow.kind == ArrowKind::Delivery && matches!(cards[arrow.from.card].owner, Party::Broker(_));
+            is_message && places[arrow.to.card] <= places[arrow.from.card]
+        };
+        let answered = Vec::from_iter(
+            between_services
+                .iter()
+                .filter(|arrow| is_answer(arrow))
+                .map(|arrow| arrow.to),
+        );
+        let numbers = if answered.is_empty() {
+            Vec::new()
+        } else {
+            order.numbers()
+        };
+
+        let with_inputs =
+            Vec::from_iter((0..cards.len()).map(|card| with_input_lines(program, &cards, card, &answered)));
+        let mut arrows = arrows::all(program, wires, &with_inputs);
+        for arrow in arrows.iter_mut().filter(|arrow| is_answer(arrow)) {
+            arrow.kind = ArrowKind::Answer;
+        }
+        let columns = columns(&places, &with_inputs, &arrows, &numbers);
         let mut column_of_card = vec![0; cards.len()];
         for (number, column) in columns.iter().enumerate() {
             column.iter().for_each(|card| column_of_card[*card] = number);
         }
         CardFlow {
-            cards,
+            cards: with_inputs,
             arrows,
             columns,
             column_of_card,
+            numbers,
         }
+    }
+
+    pub fn has_answers(&self) -> bool {
+        !self.numbers.is_empty()
+    }
+
+    pub fn number_of(&self, card: usize) -> Option<usize> {
+        *self.numbers.get(card)?
+    }
+
+    /// The number of the card that has this queue.
+    pub fn number_of_queue(&self, queue: u16) -> Option<usize> {
+        self.number_of(find(&self.cards, &|line| line.relation() == Some(Relation::Queue(queue)))?.card)
+    }
+
+    /// The services that get the messages of a line as answers.
+    pub fn answered_by(&self, line: LineId) -> impl Iterator<Item = u16> {
+        let answers = self
+            .arrows
+            .iter()
+            .filter(move |arrow| arrow.kind == ArrowKind::Answer && arrow.from == line);
+        answers.filter_map(|arrow| match self.line(arrow.to).target()? {
+            WireTarget::Service(service) => Some(service),
+            WireTarget::Relation(_) => None,
+        })
     }
 
     pub fn line(&self, id: LineId) -> &CardLine {
@@ -93,6 +153,30 @@ fn service_cards(program: &Program, wires: &[Wire]) -> Vec<Card> {
         cards.push(Card { owner, lines });
     }
     cards
+}
+
+/// `answered` has the lines of the services that get an answer. They have a line even for their only input.
+fn with_input_lines(program: &Program, cards: &[Card], card: usize, answered: &[LineId]) -> Card {
+    let mut lines = Vec::new();
+    for (number, line) in cards[card].lines.iter().enumerate() {
+        lines.push(line.clone());
+        let CardLine::Service(service) = *line else { continue };
+        let inputs = ServiceInput::all(program, service);
+        if inputs.len() > 1 || answered.contains(&LineId { card, line: number }) {
+            lines.extend(inputs.iter().enumerate().map(|(input, found)| {
+                CardLine::Input(InputLine {
+                    service,
+                    input,
+                    name: found.name(program),
+                    queue: found.queue(program),
+                })
+            }));
+        }
+    }
+    Card {
+        owner: cards[card].owner,
+        lines,
+    }
 }
 
 /// True for a service that gets its work from a table of its card, and from no caller or queue.
@@ -171,33 +255,18 @@ fn add_queues(program: &Program, cards: &mut Vec<Card>) {
     cards.extend(others.map(topic_card));
 }
 
-fn columns(program: &Program, cards: &[Card], arrows: &[Arrow]) -> Vec<Vec<usize>> {
-    let mut next = vec![Vec::new(); cards.len()];
-    for arrow in arrows {
-        next[arrow.from.card].push(arrow.to.card);
-    }
-    // Which arrow closes a circle must not depend on the line that it leaves.
-    next.iter_mut().for_each(|fed| fed.sort_shared());
-
-    let is_wired = |card: &usize| {
-        let has_arrow = arrows
-            .iter()
-            .any(|arrow| arrow.from.card == *card || arrow.to.card == *card);
-        has_arrow || cards[*card].services().next().is_some()
-    };
-    let is_start = |card: &usize| {
-        let mut services = cards[*card].services();
-        services.any(|service| wires::is_start(&program.services[usize::from(service)]))
-    };
-    let wired = Vec::from_iter((0..cards.len()).filter(is_wired));
-    let starts = Vec::from_iter((0..cards.len()).filter(is_start));
-    let of_card = Columns::of(&next, &wired, &starts).of_box;
-
+/// `of_card` has the column of each card. Cards with the same feeder stand in the order of their numbers.
+fn columns(of_card: &[usize], cards: &[Card], arrows: &[Arrow], numbers: &[Option<usize>]) -> Vec<Vec<usize>> {
     let mut columns: Vec<Vec<usize>> = Vec::new();
-    for number in 0..cards.len() {
+    for number in 0..=of_card.iter().copied().max().unwrap_or(0) {
         let mut column = Vec::from_iter((0..cards.len()).filter(|card| of_card[*card] == number));
         let before = columns.last().map_or(&[][..], Vec::as_slice);
-        column.sort_shared_by_key(|card| feeder_place(*card, before, cards, arrows));
+        column.sort_shared_by_key(|card| {
+            (
+                feeder_place(*card, before, cards, arrows),
+                numbers.get(*card).map(|number| number.unwrap_or(usize::MAX)),
+            )
+        });
         if !column.is_empty() {
             columns.push(column);
         }

@@ -1,6 +1,6 @@
 //! Places the boxes in a width: in columns from left to right or, if these are too wide, as a zigzag.
 //!
-//! Four services or more are cards in any width. So is a smaller system of the reader's own whose columns do not fit on a laptop.
+//! A system of the reader's own is cards in any width, and so is a large preset.
 
 pub(super) mod cards;
 mod routes;
@@ -22,11 +22,6 @@ const HEIGHT_MAX: i32 = 256;
 pub(crate) const SMALLEST_PERCENT: i32 = 75;
 /// The size at which the type of cards is still 11 pixels high.
 pub(crate) const SMALLEST_CARDS_PERCENT: i32 = 92;
-const CARDS_SERVICES_MIN: usize = 4;
-/// The picture's room in a window of 1366 × 680 pixels. The lane of each service takes from its height.
-const LAPTOP_WIDTH: i32 = 1330;
-const LAPTOP_HEIGHT: i32 = 300;
-const LANE: i32 = 20;
 /// A phone has the zigzag for each program: it is lower.
 const COLUMNS_WIDTH_MIN: i32 = 500;
 /// Above the boxes, where their tags stand, and below them.
@@ -98,7 +93,7 @@ pub struct Layout {
 
 impl Layout {
     pub fn of(wiring: &Wiring, room: &Room, width: i32) -> Layout {
-        match Layout::takes_cards(wiring, room) {
+        match room.has_cards {
             true => cards::layout(wiring, room, width, 0),
             false => Layout::of_boxes(wiring, room, width, HEIGHT_MAX),
         }
@@ -106,24 +101,10 @@ impl Layout {
 
     /// Has as many rows as fit `height`.
     pub(crate) fn within(wiring: &Wiring, room: &Room, width: i32, height: i32) -> Layout {
-        match Layout::takes_cards(wiring, room) {
+        match room.has_cards {
             true => cards::layout(wiring, room, width, height),
             false => Layout::of_boxes(wiring, room, width, height),
         }
-    }
-
-    pub(crate) fn takes_cards(wiring: &Wiring, room: &Room) -> bool {
-        room.services.len() >= CARDS_SERVICES_MIN || room.is_own && !Layout::has_columns_for_laptop(wiring, room)
-    }
-
-    /// Each relation counts with one row, whatever its harm: a moved fault must not change the form of the picture.
-    fn has_columns_for_laptop(wiring: &Wiring, room: &Room) -> bool {
-        let mut unharmed = room.clone();
-        for relation in unharmed.relations.values_mut() {
-            relation.rows_min = 0;
-        }
-        let height = LAPTOP_HEIGHT - LANE * room.services.len() as i32;
-        Layout::in_columns(wiring, &unharmed, 1, true, LAPTOP_WIDTH).is_some_and(|layout| layout.height <= height)
     }
 
     /// Folds spare rows until the picture is no higher than `height`, as far as they may fold.
@@ -156,10 +137,6 @@ impl Layout {
             return zigzag::layout(wiring, room, width, height);
         }
         layout
-    }
-
-    pub(crate) fn as_zigzag(wiring: &Wiring, room: &Room, width: i32, height: i32) -> Layout {
-        zigzag::layout(wiring, room, width, height)
     }
 
     /// Returns the frames of all boxes.

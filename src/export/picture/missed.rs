@@ -147,6 +147,14 @@ fn stores(run: &PicturedRun<'_>, hop: &Hop) -> bool {
 fn wires_towards(run: &PicturedRun<'_>, wiring: &Wiring, effect: WireTarget) -> BTreeSet<usize> {
     let (mut found, mut open) = (BTreeSet::new(), vec![effect]);
     while let Some(target) = open.pop() {
+        if let WireTarget::Relation(Relation::Queue(queue)) = target {
+            open.extend(
+                run.trace
+                    .program
+                    .sender_of_hooks(queue)
+                    .map(|party| WireTarget::Relation(Relation::Outside(party))),
+            );
+        }
         for (index, wire) in wiring.wires.iter().enumerate() {
             let writes = wire.is_outward && wire.label != texts::wire_select(run.language);
             if wire.target == target && writes && found.insert(index) {

@@ -1,7 +1,7 @@
 //! The place of each part in a picture, for a page that lets the reader click on it.
 
-use super::cards::{CardLine, find};
-use super::layout::{arrowhead, path};
+use super::cards::{Arrow, ArrowKind, CardLine, LineId, find, of_input};
+use super::layout::{RoutePoint, arrowhead, path};
 use super::wires::WireTarget;
 use super::{Frame, Layout, Wiring};
 use crate::model::program::Party;
@@ -17,6 +17,15 @@ impl Wiring {
             parts.extend(relations.filter(|part| *part != Part::of_party(node.party)));
         }
         parts
+    }
+
+    /// The number and the name of each input of a part that has a line in its card.
+    pub(crate) fn inputs_of(&self, part: Part) -> impl Iterator<Item = (usize, &str)> {
+        let lines = self.flow.cards.iter().flat_map(|card| &card.lines);
+        lines.filter_map(move |line| match line {
+            CardLine::Input(line) if Part::Service(line.service) == part => Some((line.input, &*line.name)),
+            _ => None,
+        })
     }
 }
 
@@ -51,11 +60,37 @@ impl Layout {
             let of_wires = arrow.wires.iter().map(|wire| wiring.wires[*wire].target);
             let mut targets = at_ends.into_iter().flatten().chain(of_wires);
             if targets.any(|target| part_of(target) == part) {
-                paths += &path(points, false);
-                paths += &arrowhead(points, false);
+                paths += &self.highlight(arrow, points);
             }
         }
         paths
+    }
+
+    /// The line of an input of a service, and the SVG path of its arrows. `None` in a picture without cards.
+    pub(crate) fn input_line(&self, wiring: &Wiring, part: Part, input: usize) -> Option<(Frame, String)> {
+        let Part::Service(service) = part else { return None };
+        let line = of_input(&wiring.flow.cards, service, input).filter(|_| self.has_cards)?;
+        let arrows = wiring.flow.arrows.iter().zip(&self.arrows);
+        let at_line = arrows.filter(|(arrow, _)| arrow.from == line || arrow.to == line);
+        Some((
+            self.frame_of_line(line),
+            at_line.map(|(arrow, points)| self.highlight(arrow, points)).collect(),
+        ))
+    }
+
+    /// An answer has no wire, so both of its ends get an outline.
+    fn highlight(&self, arrow: &Arrow, points: &[RoutePoint]) -> String {
+        if arrow.kind != ArrowKind::Answer {
+            return path(points, false) + &arrowhead(points, false);
+        }
+        let outline = |Frame { x, y, width, height }| format!("M{x} {y}h{width}v{height}h-{width}z");
+        [arrow.from, arrow.to]
+            .map(|line| outline(self.frame_of_line(line)))
+            .concat()
+    }
+
+    fn frame_of_line(&self, line: LineId) -> Frame {
+        self.nodes[line.card].parts[line.line]
     }
 
     /// `None` for a part that is not drawn.

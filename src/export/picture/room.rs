@@ -8,10 +8,10 @@ mod widths;
 
 use super::{PicturedRun, Wiring};
 use crate::base::fact::EventId;
-use crate::catalog::scenarios;
+use crate::catalog::{challenges, scenarios};
 use crate::export::text_width::bold;
 use crate::judge::journey::ItemId;
-use crate::model::program::{Party, Relation};
+use crate::model::program::{Party, Relation, Scenario, TriggerKind};
 use std::collections::BTreeMap;
 
 pub(super) use relations::RelationRoom;
@@ -24,6 +24,9 @@ pub(super) const ROWS_MAX: usize = 3;
 /// Height of a row.
 pub(super) const ROW: i32 = 24;
 
+/// A preset with this many services is drawn as cards.
+const CARDS_SERVICES_MIN: usize = 4;
+
 /// Hops and events of a run whose texts are measured.
 const MEASURED_MAX: usize = 600;
 
@@ -32,14 +35,14 @@ const MEASURED_MAX: usize = 600;
 pub struct Room {
     pub(super) relations: BTreeMap<Relation, RelationRoom>,
     pub(super) services: BTreeMap<u16, ServiceRoom>,
-    /// The system is no preset.
-    pub(super) is_own: bool,
+    /// The system is drawn as cards.
+    pub has_cards: bool,
 }
 
 impl Room {
     pub fn of(run: &PicturedRun<'_>, wiring: &Wiring) -> Room {
         let mut room = Room {
-            is_own: scenarios::find(&run.scenario.id).is_none(),
+            has_cards: takes_cards(run.scenario, wiring),
             ..Room::default()
         };
         for (relation, name) in wiring.relations() {
@@ -88,6 +91,30 @@ impl Room {
         }
         self
     }
+}
+
+/// A preset or exercise keeps its picture after a switch or repair, which may add relays. It becomes cards once it is built on: up to
+/// four services, or with an answer that it did not have.
+fn takes_cards(scenario: &Scenario, wiring: &Wiring) -> bool {
+    let preset = scenarios::find(&scenario.id).map(|preset| preset.text);
+    let Some(original) = preset.or_else(|| challenges::find(&scenario.id).map(|exercise| exercise.text)) else {
+        return true;
+    };
+    let lines_with = |word: &str| {
+        original
+            .lines()
+            .filter(|line| line.trim_start().starts_with(word))
+            .count()
+    };
+    let takes_work = |kind: &TriggerKind| !matches!(kind, TriggerKind::Every(_) | TriggerKind::Follow { .. });
+    let services = scenario.program.services.iter();
+    let workers = services.filter(|service| service.triggers.iter().any(|trigger| takes_work(&trigger.kind)));
+    let receivers = scenario
+        .program
+        .blocks()
+        .filter(|(kind, _)| matches!(kind, TriggerKind::Receive { .. }));
+    lines_with("service ").max(workers.count()) >= CARDS_SERVICES_MIN
+        || wiring.flow.has_answers() && receivers.count() > lines_with("receive ")
 }
 
 /// The width of a row with the widest key of an item. `None` in a run without items.

@@ -10,6 +10,8 @@ use crate::base::texts::{self, Language};
 use crate::engine::simulation::trace::{Event, EventKind};
 use crate::engine::simulation::{Pass, World};
 use crate::judge::journey::{HopKind, ItemId};
+use crate::model::program::inputs::ServiceInput;
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{InstanceId, Party, Relation, Request};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -99,6 +101,8 @@ pub(super) struct InstanceState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Motion {
     pub instance: InstanceId,
+    /// The number of the input of the instance's service whose step it is.
+    pub(super) input: Option<usize>,
     pub(super) target: WireTarget,
     /// It moves towards the instance.
     pub is_inward: bool,
@@ -252,6 +256,17 @@ impl<'a> Now<'a> {
         })
     }
 
+    fn input_of(&self, event: EventId) -> Option<usize> {
+        let (trace, program) = (self.run.trace, &self.run.trace.program);
+        let ((service, ..), request) = (
+            program.process(trace.events[event as usize].instance?)?,
+            trace.request(event)?,
+        );
+        let has_request = |block: &TriggerBlock| block.steps(program).any(|(.., other)| std::ptr::eq(other, request));
+        let mut inputs = ServiceInput::all(program, service).into_iter();
+        inputs.position(|input| input.blocks.iter().any(has_request))
+    }
+
     fn motion(&self, event: EventId) -> Option<Motion> {
         let (trace, journeys) = (self.run.trace, self.run.journeys);
         // Of a batch, the followed item travels.
@@ -281,6 +296,7 @@ impl<'a> Now<'a> {
         };
         Some(Motion {
             instance: trace.events[event as usize].instance?,
+            input: self.input_of(event),
             target,
             is_inward,
             label,

@@ -1,6 +1,7 @@
 //! The wires of a program: where each service gets its work, and where its requests go.
 
 use crate::base::texts::{self, Language};
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Instruction, Program, Relation, Request, Service, TriggerKind};
 use crate::model::sql::Statement;
 
@@ -55,28 +56,19 @@ fn add_wires(program: &Program, (number, service): (u16, &Service), language: La
             }),
         }
     };
-    for (index, trigger) in (0..).zip(&service.triggers) {
-        let (source, label) = match trigger.kind {
-            TriggerKind::Receive { queue, .. } => {
-                let label = match program.settings.intake(number, index) {
-                    intake if intake.batch.is_some() => texts::wire_batch(language),
-                    intake if intake.handlers > 1 => texts::wire_parallel(language),
-                    _ => texts::wire_deliver(language),
-                };
-                (Some(Relation::Queue(queue)), label)
-            }
-            TriggerKind::Follow { database, table, .. } => {
-                (Some(Relation::Table { database, table }), texts::wire_follow(language))
-            }
-            TriggerKind::Every(_) => (
-                polled(&service.code[trigger.entry as usize..]),
-                texts::wire_poll(language),
-            ),
-            _ => continue,
+    for block in TriggerBlock::all(program).filter(|block| block.service == number) {
+        let label = match block.kind(program) {
+            TriggerKind::Receive { .. } => match program.settings.intake(number, block.trigger) {
+                intake if intake.batch.is_some() => texts::wire_batch(language),
+                intake if intake.handlers > 1 => texts::wire_parallel(language),
+                _ => texts::wire_deliver(language),
+            },
+            TriggerKind::Follow { .. } => texts::wire_follow(language),
+            _ => texts::wire_poll(language),
         };
-        source
-            .into_iter()
-            .for_each(|source| add(WireTarget::Relation(source), true, false, label));
+        if let Some(source) = source(program, block) {
+            add(WireTarget::Relation(source), true, false, label);
+        }
     }
     for (_, _, request) in service.requests() {
         let (label, is_new_work) = match request {
@@ -93,6 +85,15 @@ fn add_wires(program: &Program, (number, service): (u16, &Service), language: La
             .into_iter()
             .filter(|target| *target != WireTarget::Service(number));
         own.for_each(|target| add(target, false, is_new_work, label));
+    }
+}
+
+/// The queue or table from which a trigger gets its work.
+pub(super) fn source(program: &Program, block: TriggerBlock) -> Option<Relation> {
+    match *block.kind(program) {
+        TriggerKind::Receive { queue, .. } => Some(Relation::Queue(queue)),
+        TriggerKind::Every(_) => polled(&block.service(program).code[block.range(program).start as usize..]),
+        _ => block.followed_table(program),
     }
 }
 
@@ -133,6 +134,8 @@ pub(super) fn targets(program: &Program, request: &Request) -> Vec<WireTarget> {
         }
         Request::Redrive { to, .. } => relations.push(Relation::Queue(to)),
         Request::CallService { service, .. } => return vec![WireTarget::Service(service)],
+        // Its web hook takes another way.
+        Request::CallOutside { .. } => relations.truncate(1),
         _ => {}
     }
     relations.into_iter().map(WireTarget::Relation).collect()

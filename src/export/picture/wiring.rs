@@ -1,6 +1,6 @@
 //! Boxes, wires and columns of a program.
 
-use super::cards::CardFlow;
+use super::cards::{CardFlow, LineId};
 use super::columns::Columns;
 use super::wires::{self, Wire, WireTarget};
 use crate::base::sorting::SharedSort;
@@ -8,6 +8,7 @@ use crate::base::texts::{self, Language};
 use crate::model::program::product::{self, Product};
 use crate::model::program::{InstanceId, Party, Program, Relation};
 use std::ops::Range;
+use std::rc::Rc;
 
 /// Instances of a service that get a box each.
 const BOXES_MAX: usize = 2;
@@ -67,7 +68,7 @@ pub struct Wiring {
 }
 
 impl Wiring {
-    pub fn of(program: &Program, language: Language) -> Wiring {
+    pub fn of(program: &Rc<Program>, language: Language) -> Wiring {
         let wires = wires::wires(program, language);
         let columns = columns(program, &wires).into_iter();
         let nodes = columns
@@ -91,6 +92,10 @@ impl Wiring {
         self
     }
 
+    pub(crate) fn is_excerpt(&self) -> bool {
+        self.is_excerpt
+    }
+
     pub(super) fn relations(&self) -> impl Iterator<Item = &(Relation, String)> {
         self.nodes.iter().flat_map(|node| &node.relations)
     }
@@ -103,6 +108,18 @@ impl Wiring {
     pub(super) fn name_of(&self, relation: Relation) -> &str {
         let found = self.relations().find(|(other, _)| *other == relation);
         found.map_or("", |(_, name)| name)
+    }
+
+    /// "↩ Shop", for a line whose messages go back. Else empty.
+    pub(super) fn answer_label(&self, line: LineId) -> String {
+        let readers = self
+            .flow
+            .answered_by(line)
+            .map(|service| &*self.node(Party::Service(service)).name);
+        match Vec::from_iter(readers).join(", ") {
+            names if names.is_empty() => names,
+            names => format!("↩ {names}"),
+        }
     }
 
     /// "Kafka", for a broker with the rules of a product.

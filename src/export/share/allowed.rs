@@ -3,6 +3,7 @@
 use super::answer::check;
 use super::{Answer, ChangeNote};
 use crate::base::texts::{self, Language};
+use crate::engine::simulation::end_of;
 use crate::judge::verdict::{self, Finding};
 use crate::model::program::{EffectCount, FindingKind, Promise, PromiseKind, Scenario};
 use crate::search::DesignCheck;
@@ -13,8 +14,15 @@ const SWEEPS_MAX: usize = 8;
 
 pub(super) struct AllowedSearch {
     /// The last is tried first.
-    checks: Vec<(FindingKind, DesignCheck)>,
+    checks: Vec<StrictCheck>,
     found: Vec<String>,
+}
+
+struct StrictCheck {
+    allowed: FindingKind,
+    /// The findings of the run without faults. An item that is refused there is not lost by a crash.
+    usual: Vec<Finding>,
+    check: DesignCheck,
 }
 
 impl AllowedSearch {
@@ -26,7 +34,11 @@ impl AllowedSearch {
             }
             let mut scenario = scenario.clone();
             scenario.promises = vec![promise];
-            Some((allowed, check(&Rc::new(scenario), events_max)))
+            Some(StrictCheck {
+                allowed,
+                usual: verdict::judge(&scenario, &end_of(&scenario.program, &[], events_max).0),
+                check: check(&Rc::new(scenario), events_max),
+            })
         };
         let mut checks: Vec<_> = scenario.promises.iter().filter_map(strict).take(SWEEPS_MAX).collect();
         checks.reverse();
@@ -38,10 +50,17 @@ impl AllowedSearch {
 
     /// Continues for about this much work. Returns true at the end.
     pub fn advance(&mut self, work: u64, scenario: &Scenario, language: Language) -> bool {
-        if let Some((allowed, check)) = self.checks.pop_if(|(_, check)| check.advance(work)) {
+        if let Some(StrictCheck { allowed, usual, check }) = self.checks.pop_if(|last| last.check.advance(work)) {
             let sweep = check.partial_sweep();
             let worst = sweep.points.iter().filter_map(|swept| swept.worst.as_deref());
-            let worst: Vec<&Finding> = worst.filter(|finding| finding.kind == allowed).collect();
+            let is_usual = |finding: &Finding| {
+                usual
+                    .iter()
+                    .any(|other| (other.kind, &other.subject.keys) == (finding.kind, &finding.subject.keys))
+            };
+            let is_harm =
+                |finding: &&Finding| finding.kind == allowed && (allowed != FindingKind::Lost || !is_usual(finding));
+            let worst: Vec<&Finding> = worst.filter(is_harm).collect();
             let said = verdict::broken_points(&worst, &scenario.program, language);
             let points = sweep.holding().1;
             self.found

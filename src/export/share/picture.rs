@@ -77,10 +77,9 @@ fn system(
     let wiring = run.wiring();
     let (room, height) = (Room::of(run, &wiring), (bottom - top).max(1));
     // Columns, as on the page, win against the zigzag unless that is a third larger.
-    let has_cards = Layout::takes_cards(&wiring, &room);
     let layouts = SCALES.into_iter().chain([90, 80, 70]).map(|scale| {
         let width = (WIDTH - MARGIN) * 100 / scale;
-        match has_cards {
+        match room.has_cards {
             true => Layout::within(&wiring, &room, width, (height - 8) * 100 / scale),
             false => Layout::of(&wiring, &room, width),
         }

@@ -5,7 +5,7 @@ use crate::base::texts::{self, Language};
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::EventKind;
 use crate::judge::journey::{Entry, ItemId, Journeys};
-use crate::judge::verdict::{Assessment, Finding, FindingDetails, PromiseCount, Subject};
+use crate::judge::verdict::{Assessment, Finding, FindingDetails, PromiseCount, Subject, status_of};
 use crate::judge::why::{Explainer, Explanation};
 use crate::model::program::{FindingKind, PromiseScope, Relation, Scenario};
 
@@ -189,7 +189,8 @@ pub fn breaches(
                 event: subject.made.filter(|_| kind == BreachKind::Wrong),
                 items,
                 label: label.unwrap_or_default(),
-                words: words(finding, kind, language),
+                words: status_words(finding, subject, scenario, language)
+                    .unwrap_or_else(|| words(finding, kind, language)),
             }
         };
         let wrong = breaking(finding);
@@ -219,7 +220,18 @@ pub fn breaches(
             _ => all.push(at(BreachKind::Total, &finding.subject)),
         }
     }
-    all
+    // Two promises about one row get one mark.
+    let mut marks: Vec<Breach> = Vec::new();
+    for breach in all {
+        let is_same = |mark: &Breach| {
+            (mark.kind, mark.relation, mark.entry, &mark.label)
+                == (breach.kind, breach.relation, breach.entry, &breach.label)
+        };
+        if breach.kind == BreachKind::Total || !marks.iter().any(is_same) {
+            marks.push(breach);
+        }
+    }
+    marks
 }
 
 /// Returns the place of each lost effect that is beyond the findings of [`breaches`].
@@ -288,6 +300,23 @@ fn breaking(finding: &Finding) -> Vec<&Subject> {
         (FindingDetails::Sequence { late, .. }, _) => vec![late],
         _ => Vec::new(),
     }
+}
+
+/// "stays packed", for a row whose status breaks a promise.
+fn status_words(finding: &Finding, row: &Subject, scenario: &Scenario, language: Language) -> Option<String> {
+    let (program, promise) = (&scenario.program, &scenario.promises[finding.promise]);
+    let is_about_status = match finding.details {
+        FindingDetails::Disagreement {
+            cause: Some(_),
+            effect: Some(_),
+            ..
+        } => promise.shared_status(program).is_some(),
+        _ => finding.kind == FindingKind::Stuck && promise.final_statuses(program).is_some(),
+    };
+    Some(texts::breach_stays(
+        language,
+        status_of(row, program).filter(|_| is_about_status)?,
+    ))
 }
 
 fn words(finding: &Finding, kind: BreachKind, language: Language) -> String {

@@ -8,7 +8,7 @@ use crate::base::texts::{self, Language};
 use crate::base::value::Value;
 use crate::judge::describe;
 use crate::model::expression::Expr;
-use crate::model::program::{Program, Relation, Request, Scenario, Service};
+use crate::model::program::{Program, Promise, Relation, Request, Scenario, Service};
 use std::fmt::Display;
 
 /// The name of a subject in reports. Baselines store it, so null keys and the names of dead-letter queues are not replaced.
@@ -111,7 +111,7 @@ fn begins_with_word(key: &str, word: &str) -> bool {
     first.eq_ignore_ascii_case(word) && rest.starts_with(|next: char| !next.is_alphabetic())
 }
 
-fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {
+pub(super) fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {
     let relation = origin(program, relation);
     let name = program.short_relation_name(relation);
     match nouns::noun(program, relation, language) {
@@ -225,6 +225,16 @@ fn own_noun(name: &str, language: Language) -> Option<String> {
     const NOT_PLURAL: &str = "analytics apns aws cms dns fts gcs jms kms mms nats news postgres ses sms sns sqs";
     let is_plural = NOT_PLURAL.split(' ').all(|word| name.rsplit('_').next() != Some(word));
     Some(singular(name)).filter(|one| is_plural && one != name && !nouns::is_translated(language))
+}
+
+/// The condition of a promise as it is written. A long one is cut.
+pub(super) fn shown_condition(promise: &Promise) -> Option<String> {
+    const LENGTH_MAX: usize = 100;
+    let condition = Some(&*promise.condition).filter(|condition| !condition.is_empty())?;
+    Some(match condition.char_indices().nth(LENGTH_MAX) {
+        Some((end, _)) => format!("{} …", condition[..end].trim_end()),
+        None => condition.to_owned(),
+    })
 }
 
 /// A value inside a sentence: text in quotes, everything else bare.

@@ -1,6 +1,7 @@
 //! The result of a run promise by promise, with what each promise allows.
 
 use super::counts::counts;
+use super::label::shown_condition;
 use super::{Assessment, PromiseCount};
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::World;
@@ -61,12 +62,14 @@ impl Assessment {
                 Some(_) => texts::count_loss_allowed(language),
             };
             let marked = |text: String| format!("{text} {allowance}").trim_end().to_owned();
-            let bare_effects = count.effects_in_words(&scenario.program, language).join(" → ");
+            let effects = count.effects_in_words(&scenario.program, language).join(" → ");
+            let bare_effects = effects + &self.excused(index, scenario, language);
+            let condition = shown_condition(promise).unwrap_or_default();
             PromiseLine {
                 line: promise.line,
                 text: match *count {
-                    PromiseCount::Value if is_broken => texts::count_value_wrong(language).to_owned(),
-                    PromiseCount::Value => texts::count_value_right(language).to_owned(),
+                    PromiseCount::Value if is_broken => texts::count_value_wrong(language, &condition),
+                    PromiseCount::Value => texts::count_value_right(language, &condition),
                     _ => marked(self.plain_count_text(index, scenario, language)),
                 },
                 effects: match bare_effects.is_empty() {
@@ -85,6 +88,41 @@ impl Assessment {
             .enumerate()
             .map(line)
             .collect()
+    }
+
+    /// " (1 cancelled)", for a promise that holds although refused items have no effect. Else empty.
+    pub(super) fn excused(&self, promise: usize, scenario: &Scenario, language: Language) -> String {
+        let excuse = scenario
+            .promises
+            .get(promise)
+            .and_then(|written| written.excusing_status(&scenario.program));
+        match (excuse, self.counts.get(promise)) {
+            (Some((_, status)), Some(&PromiseCount::Each { causes, effects, .. }))
+                if causes > effects && self.findings.is_empty() =>
+            {
+                format!(" {}", texts::count_excused(language, &(causes - effects), status))
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// True for one of two promises that pair the same rows, the one by their number and the other by their values. A result counts
+    /// them once: with the broken promise, or else with the first kind.
+    pub(crate) fn is_counted_by_another(&self, promise: usize) -> bool {
+        let pairing = |index: usize| match self.counts[index] {
+            PromiseCount::Each {
+                causes, cause, effect, ..
+            } => Some(((causes, cause, effect), false)),
+            PromiseCount::Ends {
+                causes, cause, effect, ..
+            } => Some(((causes, cause, effect), true)),
+            _ => None,
+        };
+        let Some((rows, compares)) = pairing(promise) else {
+            return false;
+        };
+        let mut twins = (0..self.counts.len()).filter(|other| pairing(*other) == Some((rows, !compares)));
+        twins.any(|twin| (!self.breaks(twin), !compares) < (!self.breaks(promise), compares))
     }
 
     fn breaks(&self, promise: usize) -> bool {

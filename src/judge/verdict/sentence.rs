@@ -1,8 +1,9 @@
 //! A finding in one or two sentences: the custom sentence of the scenario for this kind of finding, or else general ones.
 
-use super::label::{item_name, quoted};
+use super::label::{item_name, quoted, shown_condition};
 use super::promise_rows::PromiseRows;
 use super::signature::{columns_of, counts_unlike_entries, first_late, is_final_result, is_narrow, sequence};
+use super::statuses;
 use super::{Finding, FindingDetails, Leftover, Subject, Verdict};
 use crate::base::short_names::with_short_uuids;
 use crate::base::texts::{self, Language};
@@ -17,6 +18,7 @@ use crate::model::program::{FindingKind, Program, Promise, PromiseKind, Relation
 pub fn sentence(finding: &Finding, scenario: &Scenario, language: Language) -> String {
     let promise = scenario.promises.get(finding.promise);
     let written = promise.and_then(|promise| own_sentence(promise, Some(finding.kind), language, rows(finding)));
+    let written = written.or_else(|| statuses::sentence(finding, scenario, language));
     let sentence = written.unwrap_or_else(|| {
         let writer = SentenceWriter {
             scenario,
@@ -162,8 +164,8 @@ impl SentenceWriter<'_> {
                 _ if matches!(finding.subject.relation, Relation::Changes { .. }) => {
                     texts::growth_changes(language, allowed, found, place)
                 }
-                Some(PromiseKind::AtMost(_, set)) if set.filter.is_some() => {
-                    texts::growth_matching(language, allowed, found, place)
+                _ if let Some(condition) = self.scenario.promises.get(finding.promise).and_then(shown_condition) => {
+                    texts::growth_matching(language, allowed, &condition, found, place)
                 }
                 _ => texts::growth(language, allowed, found, place),
             },

@@ -1,9 +1,9 @@
 //! Verdicts, notes and numbers in words.
 
 use super::FindingDetails;
-use super::label::{item_name, number_in, number_of, number_of_effects, quoted, the_entry};
-use super::repetition;
+use super::label::{item_name, number_in, number_of, number_of_effects, quoted, shown_condition, the_entry};
 use super::{Assessment, Note, OutdatedRow, PromiseCount, Verdict, healthy, sentence};
+use super::{repetition, statuses};
 use crate::base::limits;
 use crate::base::texts::{self, Language};
 use crate::base::translated::capitalised;
@@ -116,22 +116,21 @@ impl Assessment {
     /// "1 order → 1 event." Empty if the promises count nothing.
     pub fn numbers(&self, scenario: &Scenario, language: Language) -> String {
         if self.owes_nothing() {
-            let mut kinds = scenario.promises.iter().map(|promise| &promise.kind);
-            let is_filtered =
-                kinds.any(|kind| matches!(kind, PromiseKind::Each { cause, .. } if cause.filter.is_some()));
-            let words = if is_filtered {
-                texts::count_nothing_due
-            } else {
-                texts::count_nothing_owed
+            let pairs = scenario
+                .promises
+                .iter()
+                .filter(|promise| matches!(promise.kind, PromiseKind::Each { .. }));
+            return match pairs.filter_map(shown_condition).next() {
+                Some(condition) => texts::count_nothing_due(language, &condition),
+                None => texts::count_nothing_owed(language).to_owned(),
             };
-            return words(language).to_owned();
         }
         let mut parts: Vec<String> = Vec::new();
         // Those of the broken promise come first.
         let broken = self.findings.first().map(|worst| worst.promise);
         for promise in broken.into_iter().chain(0..self.counts.len()) {
             let text = self.count_text(promise, scenario, language);
-            if !text.is_empty() && !parts.contains(&text) {
+            if !text.is_empty() && !parts.contains(&text) && !self.is_counted_by_another(promise) {
                 parts.push(text);
             }
         }
@@ -155,29 +154,33 @@ impl Assessment {
             return String::new();
         };
         let program = &scenario.program;
-        let is_filtered = matches!(
-            scenario.promises.get(promise).map(|promise| &promise.kind),
-            Some(PromiseKind::No(set) | PromiseKind::AtMost(_, set)) if set.filter.is_some()
-        );
-        let text = match *count {
-            PromiseCount::Left {
-                rows,
-                relation: relation @ Relation::Changes { .. },
-            } => {
+        let Some(written) = scenario.promises.get(promise) else {
+            return count.text(program, language);
+        };
+        let text = match (*count, shown_condition(written)) {
+            _ if let Some(text) = statuses::count_text(written, *count, program, language) => text,
+            (
+                PromiseCount::Left {
+                    rows,
+                    relation: relation @ Relation::Changes { .. },
+                },
+                condition,
+            ) => {
                 let changes = number_in(program, rows, relation, language);
-                if is_filtered {
-                    texts::count_meeting(language, &changes)
-                } else {
-                    changes
-                }
+                condition.map_or_else(
+                    || changes.clone(),
+                    |condition| texts::count_where(language, &changes, &condition),
+                )
             }
-            PromiseCount::Left { rows, relation } if is_filtered => {
-                texts::count_left_where(language, &rows, &describe::relation(program, relation, language))
+            (PromiseCount::Left { .. }, Some(condition)) => {
+                texts::count_where(language, &count.text(program, language), &condition)
             }
             _ => count.text(program, language),
         };
         let findings = || self.findings.iter().filter(|finding| finding.promise == promise);
-        let Some(worst) = findings().next() else { return text };
+        let Some(worst) = findings().next() else {
+            return format!("{text}{}", self.excused(promise, scenario, language));
+        };
         match *count {
             PromiseCount::InOrder { items, relation } => {
                 texts::count_not_in_order(language, &number_of(program, items, relation, language))

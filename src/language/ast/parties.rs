@@ -167,4 +167,6 @@ pub struct TopicSyntax {
 pub struct OutsideSyntax {
     pub record: TableSyntax,
     pub takes: Millis,
+    /// The queue of `calls back`, and its `after`.
+    pub callback: Option<(Qualified, Option<Millis>)>,
 }

@@ -11,6 +11,7 @@ use std::rc::Rc;
 pub struct PromiseSyntax {
     pub line: u32,
     pub kind: PromiseKindSyntax,
+    pub condition: Name,
     /// With the place of its `unless`.
     pub unless: Vec<(Span, RowSetSyntax)>,
     pub sentences: Vec<SentenceSyntax>,

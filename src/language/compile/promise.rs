@@ -136,6 +136,7 @@ impl PromiseCompiler<'_> {
             .map(|sentence| self.sentence(sentence, rows))
             .collect();
         Some(Promise {
+            condition: promise.condition.clone(),
             line: promise.line,
             kind,
             unless,

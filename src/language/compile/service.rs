@@ -61,6 +61,12 @@ pub fn services(file: &File, symbols: &mut Symbols, diagnostics: &mut Vec<Diagno
     for (index, service) in file.services.iter().enumerate() {
         services.push(compile(index, service, known, &mut inferred, diagnostics));
     }
+    for (outside, party) in (0..).zip(&known.outsides) {
+        let Some(callback) = party.callback else { continue };
+        for (name, kind) in &known.hook_shape(outside) {
+            learn_field(known, &mut inferred, callback.queue, name, kind);
+        }
+    }
     let ways = known.ways.clone();
     for (from, to) in ways {
         let shape = known.message_shape(from);

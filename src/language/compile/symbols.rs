@@ -1,6 +1,7 @@
 //! Symbol table: the global names of a file, and their resolution.
 
 mod brokers;
+mod callbacks;
 mod groups;
 mod resolve;
 
@@ -82,6 +83,7 @@ pub fn empty(file: &File, diagnostics: &mut Vec<Diagnostic>) -> Symbols {
 pub fn declare(file: &File, symbols: &mut Symbols, diagnostics: &mut Vec<Diagnostic>) {
     brokers::declare(file, symbols, diagnostics);
     services(file, symbols, diagnostics);
+    callbacks::declare(file, symbols, diagnostics);
     brokers::message_fields(file, symbols);
     groups::declare(file, symbols, diagnostics);
 }

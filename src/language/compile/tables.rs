@@ -34,8 +34,11 @@ pub fn declare(file: &File, symbols: &mut Symbols, diagnostics: &mut Vec<Diagnos
             symbols,
             diagnostics,
         );
-        let takes = outside.takes;
-        symbols.outsides.push(Outside { record, takes });
+        symbols.outsides.push(Outside {
+            record,
+            takes: outside.takes,
+            callback: None,
+        });
     }
 }
 

@@ -350,6 +350,17 @@ pub(super) fn outside(cursor: &mut Cursor<'_>) -> Parsed<OutsideSyntax> {
         return Err(Box::new(Diagnostic::new(key.parent.span(), problem)));
     }
     let takes = if cursor.eat("takes") { cursor.time()? } else { 0 };
+    let mut callback = None;
+    if cursor.eat("calls") {
+        cursor.require("back")?;
+        let queue = qualified(cursor)?;
+        let after = cursor.eat("after").then(|| cursor.span_of_time()).transpose()?;
+        callback = Some((queue, after));
+    }
     cursor.finish()?;
-    Ok(OutsideSyntax { record, takes })
+    Ok(OutsideSyntax {
+        record,
+        takes,
+        callback,
+    })
 }

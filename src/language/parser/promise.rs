@@ -2,6 +2,7 @@
 
 use super::expression::{expression, path};
 use super::{Parser, kind, sql};
+use crate::base::value::Name;
 use crate::language::ast::{PromiseKindSyntax, PromiseSyntax, RowSetSyntax, SentencePartSyntax, SentenceSyntax};
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::{Diagnostic, Problem, Span, TokenClass};
@@ -40,11 +41,13 @@ impl Parser {
             cursor.extend(child.tokens.clone());
             cursor.extend(child.continuation().0);
         }
+        let condition = written_condition(&Vec::from_iter((0..).map_while(|distance| cursor.peek_at(distance))));
         let kind = promise_kind(cursor)?;
         cursor.finish()?;
         let mut promise = PromiseSyntax {
             line: line.number,
             kind,
+            condition,
             unless: Vec::new(),
             sentences: Vec::new(),
         };
@@ -59,6 +62,29 @@ impl Parser {
         }
         Ok(promise)
     }
+}
+
+/// See [`Promise::condition`](crate::model::program::Promise::condition).
+fn written_condition(tokens: &[&Token<'_>]) -> Name {
+    let behind =
+        |tokens: &[&Token<'_>], word: &str| tokens.iter().position(|token| token.is_word(word)).map(|at| at + 1);
+    let condition = match tokens {
+        [first, equation @ ..] if first.is_word("value") => equation,
+        _ => {
+            let end = behind(tokens, "matching").map_or(tokens.len(), |next| next - 1);
+            let set = &tokens[behind(&tokens[..end], "each").unwrap_or(0)..end];
+            behind(set, "where").map_or(&[][..], |start| &set[start..])
+        }
+    };
+    let mut text = String::new();
+    for (index, token) in condition.iter().enumerate() {
+        let before = index.checked_sub(1).map(|before| condition[before]);
+        if before.is_some_and(|before| before.start + before.text.len() != token.start) {
+            text.push(' ');
+        }
+        text.push_str(token.text);
+    }
+    text.into()
 }
 
 fn promise_kind(cursor: &mut Cursor<'_>) -> Parsed<PromiseKindSyntax> {

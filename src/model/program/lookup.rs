@@ -5,8 +5,7 @@ use super::{
     TriggerKind,
 };
 use crate::base::value::Name;
-use crate::model::expression::Expr;
-use crate::model::expression::TypeDetail;
+use crate::model::expression::{Expr, SqlType, TypeDetail};
 use crate::model::sql::{Column, TableSchema};
 use std::ops::Range;
 
@@ -37,6 +36,11 @@ pub(crate) struct TableColumn<'p> {
     pub table: Relation,
     pub position: usize,
     pub declared: &'p Column,
+}
+
+/// True for the name of a column that holds a status.
+pub(crate) fn is_status(column: &str) -> bool {
+    column.ends_with("status") || column.ends_with("state")
 }
 
 impl Program {
@@ -205,7 +209,7 @@ impl Program {
         tables.chain(queues).chain(outsides)
     }
 
-    /// The tables that a request changes, the queues that it publishes to, or the outside party that it calls.
+    /// The tables that a request changes, the queues that it publishes to, or the outside party that it calls and the queue of its web hooks.
     pub(crate) fn written_by(&self, request: &Request) -> Vec<Relation> {
         match *request {
             Request::Sql {
@@ -231,9 +235,20 @@ impl Program {
                     .flat_map(|topic| &topic.queues);
                 queues.copied().map(Relation::Queue).collect()
             }
-            Request::CallOutside { outside, .. } => vec![Relation::Outside(outside)],
+            Request::CallOutside { outside, .. } => {
+                let callback = self.outsides.get(usize::from(outside)).and_then(|party| party.callback);
+                let hooks = callback.map(|callback| Relation::Queue(callback.queue));
+                std::iter::once(Relation::Outside(outside)).chain(hooks).collect()
+            }
             _ => Vec::new(),
         }
+    }
+
+    /// The outside party whose web hooks arrive in a queue.
+    pub(crate) fn sender_of_hooks(&self, queue: u16) -> Option<u16> {
+        let mut parties = (0..).zip(&self.outsides);
+        let found = parties.find(|(_, party)| party.callback.is_some_and(|callback| callback.queue == queue));
+        found.map(|(number, _)| number)
     }
 
     /// The topics that copy their messages into a queue.
@@ -261,6 +276,18 @@ impl Program {
             Relation::Outside(outside) => Some(&self.outsides.get(usize::from(outside))?.record),
             Relation::Queue(_) | Relation::Dead(_) => None,
         }
+    }
+
+    /// The text column of a table that has the status of its rows: `status`, `state`, `payment_status`.
+    pub(crate) fn status_column(&self, table: Relation) -> Option<(u16, &Name)> {
+        let schema = self
+            .table_schema(table)
+            .filter(|_| matches!(table, Relation::Table { .. }))?;
+        let mut columns = (0..)
+            .zip(&schema.columns)
+            .filter(|(_, column)| column.kind == SqlType::Text);
+        let (number, column) = columns.find(|(_, column)| is_status(&column.name))?;
+        Some((number, &column.name))
     }
 
     /// The columns of this type in all tables.

@@ -54,6 +54,19 @@ impl Part {
         }
     }
 
+    /// The key of one input of a service: `service:Shop/2`.
+    pub fn key_of_input(key: &str, input: usize) -> String {
+        format!("{key}/{input}")
+    }
+
+    /// Returns the key of the part, and the number of the input if the key has one.
+    pub fn split_key(key: &str) -> (&str, Option<usize>) {
+        match key.split_once('/') {
+            Some((part, input)) => (part, input.parse().ok()),
+            None => (key, None),
+        }
+    }
+
     /// The word that declares it.
     pub fn kind(self) -> &'static str {
         match self {

@@ -1,5 +1,7 @@
 //! Promises: their kinds, and the rows that each is about.
 
+mod statuses;
+
 use super::FindingKind;
 use crate::base::value::Name;
 use crate::model::expression::{Expr, Query, Slot};
@@ -17,6 +19,8 @@ pub const OWN: Slot = 2;
 pub struct Promise {
     pub line: u32,
     pub kind: PromiseKind,
+    /// For results, as it is written: the `where` of `no`, of `at most` and of a cause, or the equation of `value`. Empty without one.
+    pub condition: Name,
     /// `unless SET`: a cause or row with a partner here at the end is excused. In the conditions, `CAUSE` is that cause or row.
     pub unless: Vec<RowSet>,
     /// The scenario's own sentences for kept and broken promises; general ones replace those that are missing.

@@ -267,6 +267,9 @@ fn queues_with_field(program: &Program, field: &Name) -> Vec<Relation> {
             queues.extend(program.written_by(request));
         }
     }
+    let hooks = program.outsides.iter().filter_map(|party| party.callback);
+    let with_field = hooks.filter(|hook| program.queues[usize::from(hook.queue)].fields.contains(field));
+    queues.extend(with_field.map(|hook| Relation::Queue(hook.queue)));
     queues
 }
 

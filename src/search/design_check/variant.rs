@@ -300,6 +300,7 @@ fn without_dead_letters(scenario: &Scenario) -> Scenario {
         queues.filter(|(_, queue)| matches!(queue.exhausted, Exhausted::Dead(_)) || queue.rules.own_dead_letters);
     let mut scenario = scenario.clone();
     scenario.promises.extend(queues.map(|(queue, _)| Promise {
+        condition: "".into(),
         line: 0,
         kind: PromiseKind::No(RowSet {
             relation: Relation::Dead(queue),

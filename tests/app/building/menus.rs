@@ -220,7 +220,7 @@ fn a_built_system_shows_all_its_boxes_on_a_laptop() {
     for height in [200, 220] {
         let picture = view(&model).picture;
         let layout = fit::layout(&picture, WIDTH, Some(height));
-        let shown = fit::shown_size(&picture, &layout, WIDTH, Some(height));
+        let shown = fit::shown_size(&layout, WIDTH, Some(height));
         assert!(shown.0 <= WIDTH && shown.1 <= height, "{shown:?}");
         assert!(fit::has_cards(&picture));
         add(&mut model, "queue:bus.events_billing", "copy");

@@ -2,6 +2,7 @@
 
 mod additions;
 mod called_services;
+mod connections;
 mod menus;
 mod own_names;
 mod paired_fields;
@@ -9,6 +10,7 @@ mod random_builder;
 mod removals;
 mod renamings;
 pub mod repairs;
+mod sagas;
 
 use super::*;
 use crashpoint::app::picker::patterns::PATTERNS;
@@ -21,7 +23,7 @@ use crashpoint::language::parse;
 use std::rc::Rc;
 
 /// The number of entries in *New*. The first is "Build it by clicking".
-const TEMPLATES: usize = 10;
+const TEMPLATES: usize = 11;
 
 fn stories() -> impl Iterator<Item = &'static str> + Clone {
     PATTERNS.iter().flat_map(|pattern| pattern.stories).copied()
@@ -60,6 +62,20 @@ fn parts(model: &mut Model) -> Vec<String> {
         .collect()
 }
 
+/// The same, with each input in place of a service that has several.
+fn places_to_add(model: &mut Model) -> Vec<String> {
+    let mut places = Vec::new();
+    for part in parts(model) {
+        click(model, MenuMessage::Open(part.clone()));
+        let switches = crashpoint::app::switches::view::view(&model.switches, &model.session);
+        match switches.menu.map_or(0, |menu| menu.inputs.len()) {
+            0 => places.push(part),
+            inputs => places.extend((0..inputs).map(|input| format!("{part}/{input}"))),
+        }
+    }
+    places
+}
+
 fn offered(menu: &MenuView) -> Vec<AdditionView> {
     menu.additions
         .iter()
@@ -67,14 +83,17 @@ fn offered(menu: &MenuView) -> Vec<AdditionView> {
         .collect()
 }
 
-/// Makes the first addition of this kind, and returns the key of the part whose menu is open then.
+/// Makes the first addition of this kind or with this label, and returns the key of the part or input whose menu is open then.
 fn add(model: &mut Model, part: &str, kind: &str) -> String {
     let additions = offered(&open_menu(model, part));
-    let Some(addition) = additions.iter().find(|addition| addition.kind == kind) else {
+    let Some(addition) = additions
+        .iter()
+        .find(|addition| addition.kind == kind || addition.label == kind)
+    else {
         panic!("{part} offers no {kind}: {additions:?}\n{}", model.session.text)
     };
     click(model, MenuMessage::Add(addition.number));
-    menu(model).part.clone().expect("the menu of a box").key
+    menu(model).part.clone().expect("the menu of a box").selected
 }
 
 /// Returns the note of the menu, which is empty if all is well.

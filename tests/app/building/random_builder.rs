@@ -58,9 +58,13 @@ impl Builder {
     /// Does one thing to any part, and returns its name if the text has changed.
     fn step(&mut self) -> Option<&'static str> {
         let before = self.model.session.text.clone();
-        let mut parts = parts(&mut self.model);
         let choice = self.random.below(10);
-        if choice < 7 {
+        let mut parts = if choice < 7 {
+            places_to_add(&mut self.model)
+        } else {
+            parts(&mut self.model)
+        };
+        if choice < 7 && choice != 0 {
             parts.retain(|part| part.starts_with("service:") || part.starts_with("queue:"));
         }
         let part = self.random.choose(&parts)?.clone();
@@ -92,7 +96,8 @@ impl Builder {
             );
         }
 
-        if addition.kind != "instance" {
+        let refuses_already = before.contains("publish refusals") || before.contains("'refusals'");
+        if addition.kind != "instance" && !(addition.kind == "refusal" && refuses_already) {
             let mut undone = self.model.clone();
             click(&mut undone, MenuMessage::Remove);
             assert_eq!(note(&undone), "", "{addition:?} cannot be removed from\n{after}");

@@ -7,6 +7,7 @@ use crate::random_user::setting;
 use crashpoint::app::result::{AdviceAction, ChangeView, ResultMessage};
 use crashpoint::app::run_view::design_summary::OutcomeTone;
 use crashpoint::change::edits::OfferKind;
+use std::collections::BTreeMap;
 
 const ADDITIONS_MAX: u64 = 8;
 /// Additions after the first repair.
@@ -21,16 +22,21 @@ pub fn built(seed: u64) -> (Model, usize) {
     (model, additions)
 }
 
+/// Each kind of addition that is possible anywhere has the same chance.
 fn build_on(model: &mut Model, random: &mut Random, additions: usize) {
     for _ in 0..additions {
-        let mut possible = Vec::new();
-        for part in parts(model) {
-            let numbers = offered(&open_menu(model, &part))
-                .into_iter()
-                .map(|addition| addition.number);
-            possible.extend(numbers.map(|number| (part.clone(), number)));
+        let mut possible: BTreeMap<&str, Vec<(String, usize)>> = BTreeMap::new();
+        for part in places_to_add(model) {
+            for addition in offered(&open_menu(model, &part)) {
+                possible
+                    .entry(addition.kind)
+                    .or_default()
+                    .push((part.clone(), addition.number));
+            }
         }
-        let (part, number) = random.choose(&possible).expect("an addition");
+        let kinds = Vec::from_iter(possible.values());
+        let of_kind = random.choose(&kinds).expect("a kind of addition");
+        let (part, number) = random.choose(of_kind).expect("an addition");
         open_menu(model, part);
         click(model, MenuMessage::Add(*number));
     }
@@ -58,7 +64,7 @@ fn is_green(model: &mut Model) -> bool {
 }
 
 /// Takes the first offer until the design is green, and returns these offers.
-fn repaired(model: &mut Model, offers_max: usize) -> Result<Vec<ChangeView>, String> {
+pub(super) fn repaired(model: &mut Model, offers_max: usize) -> Result<Vec<ChangeView>, String> {
     let mut taken = Vec::new();
     while !is_green(model) {
         let offer = first_offer(model).ok_or("no offer")?;

@@ -16,6 +16,13 @@ pub struct Area {
 }
 
 impl Area {
+    pub fn around(self, other: Area) -> Area {
+        Area::spanning(
+            (self.left.min(other.left), self.top.min(other.top)),
+            (self.right.max(other.right), self.bottom.max(other.bottom)),
+        )
+    }
+
     pub fn spanning((x1, y1): Point, (x2, y2): Point) -> Area {
         Area {
             left: x1.min(x2),
@@ -70,7 +77,7 @@ impl Drawn {
         );
         let marks = boxes::marks(&picture.boxes, &picture.wiring, &layout, None);
         Drawn {
-            shown: fit::shown_size(picture, &layout, width, height),
+            shown: fit::shown_size(&layout, width, height),
             cards: named_areas(&svg, "data-card=\""),
             parts: named_areas(&marks, "data-part=\""),
             arrows: arrows(&svg),
@@ -111,6 +118,20 @@ impl Drawn {
         let elements = self.svg.split("</text>");
         elements
             .filter_map(|element| Some(element.rsplit_once('>')?.1))
+            .collect()
+    }
+
+    /// Those that begin within an area, without the tags that lie over the cards.
+    pub fn texts_in(&self, area: Area) -> Vec<&str> {
+        let (cards, _) = self.svg.split_once("picture-arrows").unwrap_or_default();
+        let is_within = |element: &&str| {
+            let place = (number(element, "x"), number(element, "y"));
+            area.contains(Area::spanning(place, place))
+        };
+        let elements = cards.split("<text").skip(1).filter(is_within);
+        elements
+            .filter_map(|element| element.split(['>', '<']).nth(1))
+            .filter(|text| !text.is_empty())
             .collect()
     }
 

@@ -3,7 +3,10 @@
 use super::drawn::{Area, Drawn, DrawnArrow};
 use crashpoint::app::picture::fit;
 use crashpoint::app::{Model, view};
+use crashpoint::catalog::{challenges, scenarios};
+use crashpoint::engine::simulation::{EVENTS_MAX, end_of};
 use crashpoint::model::program::{Destination, Program, Relation, Request, TriggerKind};
+use std::rc::Rc;
 
 /// The picture's room on a laptop, in a large window, on a phone and in an embed.
 const ROOMS: [(i32, Option<i32>); 4] = [(1330, Some(200)), (1408, Some(380)), (382, Some(200)), (688, None)];
@@ -13,7 +16,9 @@ const TYPE_MIN: f64 = 11.0;
 pub fn of_cards(model: &Model) -> Vec<String> {
     let (shown, program) = (view(model), model.session.loaded.program());
     if !fit::has_cards(&shown.picture) {
-        assert!(program.services.len() < 4, "no cards for\n{}", model.session.text);
+        let id = &model.session.loaded.scenario.id;
+        let is_known = scenarios::find(id).is_some() || challenges::find(id).is_some();
+        assert!(is_known, "no cards for\n{}", model.session.text);
         return Vec::new();
     }
 
@@ -23,6 +28,7 @@ pub fn of_cards(model: &Model) -> Vec<String> {
         let mut found = of_boxes(&drawn);
         found.extend(of_arrows(&drawn));
         found.extend(of_requests(&drawn, program));
+        found.extend(of_numbers(&drawn, &model.session.loaded.scenario.program));
         found.extend(of_texts(&drawn));
         all.extend(found.iter().map(|flaw| format!("{width} wide: {flaw}")));
     }
@@ -111,9 +117,14 @@ fn line_of(drawn: &Drawn, program: &Program, relation: Relation) -> Area {
     found.unwrap_or_else(|| panic!("{name} is not drawn"))
 }
 
-fn line_of_service(drawn: &Drawn, program: &Program, service: u16) -> Area {
-    let name = &program.services[usize::from(service)].name;
-    drawn.part(&format!("service:{name}")).expect("a line for each service")
+/// The line of a service, and those of its inputs.
+fn lines_of_service(drawn: &Drawn, name: &str) -> Vec<Area> {
+    let key = format!("service:{name}");
+    let lines = drawn
+        .parts
+        .iter()
+        .filter(|(other, _)| other.split('/').next() == Some(&key));
+    lines.map(|(_, line)| *line).collect()
 }
 
 fn places_of(drawn: &Drawn, program: &Program, request: &Request) -> Vec<Area> {
@@ -137,33 +148,96 @@ fn places_of(drawn: &Drawn, program: &Program, request: &Request) -> Vec<Area> {
         },
         Request::Redrive { to, .. } => vec![line(Relation::Queue(to))],
         Request::CallOutside { outside, .. } => vec![line(Relation::Outside(outside))],
-        Request::CallService { service, .. } => vec![line_of_service(drawn, program, service)],
+        Request::CallService { service, .. } => {
+            let lines = lines_of_service(drawn, &program.services[usize::from(service)].name);
+            vec![lines.into_iter().reduce(Area::around).expect("a line for each service")]
+        }
         _ => Vec::new(),
     }
 }
 
 fn of_requests(drawn: &Drawn, program: &Program) -> Vec<String> {
     let mut found = Vec::new();
-    for (number, service) in (0..).zip(&program.services) {
-        let line = line_of_service(drawn, program, number);
+    for service in &program.services {
+        let lines = lines_of_service(drawn, &service.name);
+        let inputs = if lines.len() > 1 { &lines[1..] } else { &lines[..] };
         for (_, text_line, request) in service.requests() {
             for place in places_of(drawn, program, request) {
-                let shares_card = drawn.card_around(place) == drawn.card_around(line);
+                let shares_card = drawn.card_around(place) == drawn.card_around(lines[0]);
                 // A poller reads and marks its table by the arrow that brings its work.
-                let is_polled = matches!(request, Request::Sql { .. }) && drawn.arrow(place, line).is_some();
-                if !shares_card && !is_polled && drawn.arrow(line, place).is_none() {
+                let is_polled = matches!(request, Request::Sql { .. })
+                    && inputs.iter().any(|line| drawn.arrow(place, *line).is_some());
+                if !shares_card && !is_polled && inputs.iter().all(|line| drawn.arrow(*line, place).is_none()) {
                     found.push(format!("the request in line {text_line} has no arrow"));
                 }
             }
         }
         for trigger in &service.triggers {
-            if let TriggerKind::Receive { queue, .. } = trigger.kind
-                && drawn
-                    .arrow(line_of(drawn, program, Relation::Queue(queue)), line)
-                    .is_none()
-            {
-                found.push(format!("the receive in line {} has no arrow", trigger.line));
+            let TriggerKind::Receive { queue, .. } = trigger.kind else {
+                continue;
+            };
+            let (source, name) = (
+                line_of(drawn, program, Relation::Queue(queue)),
+                &*program.queues[usize::from(queue)].name,
+            );
+            let mut own = inputs
+                .iter()
+                .filter(|line| lines.len() == 1 || drawn.texts_in(**line).contains(&name));
+            let goes_back = drawn.card_around(source).left >= drawn.card_around(lines[0]).left;
+            let is_label = |text: &&str| {
+                text.strip_prefix("↩ ")
+                    .is_some_and(|names| names.split(", ").any(|reader| *reader == *service.name))
+            };
+            // A message can take the place of the label.
+            let has_label = drawn.texts_in(source).iter().any(is_label)
+                || drawn.texts_in(source).iter().filter(|text| **text != name).count() > 1;
+            if !own.any(|line| {
+                if goes_back {
+                    has_label && lines.len() > 1
+                } else {
+                    drawn.arrow(source, *line).is_some()
+                }
+            }) {
+                found.push(format!(
+                    "the receive in line {} has no arrow, or no label",
+                    trigger.line
+                ));
             }
+        }
+    }
+    found
+}
+
+/// Where a message comes back, the cards are numbered as their first messages and calls come in the run without faults.
+fn of_numbers(drawn: &Drawn, program: &Rc<Program>) -> Vec<String> {
+    if !drawn.svg.contains("picture-number") {
+        return Vec::from_iter(drawn.svg.contains('↩').then(|| "an answer without numbers".to_owned()));
+    }
+    let (end, _) = end_of(program, &[], EVENTS_MAX);
+    let sent = program
+        .relations()
+        .filter(|relation| !matches!(relation, Relation::Table { .. }));
+    let mut firsts =
+        Vec::from_iter(sent.filter_map(|relation| Some((end.facts(relation).get(0)?.stamp.event, relation))));
+    firsts.sort_by_key(|(event, relation)| (*event, matches!(relation, Relation::Queue(_))));
+
+    let (mut cards, mut found) = (Vec::new(), Vec::new());
+    for (_, relation) in firsts {
+        let (card, name) = (
+            drawn.card_around(line_of(drawn, program, relation)),
+            program.short_relation_name(relation),
+        );
+        cards.extend(Some(card).filter(|card| !cards.contains(card)));
+        let number = (1 + cards.iter().position(|other| *other == card).expect("its card")).to_string();
+        let inputs = drawn.parts.iter().filter(|(key, line)| {
+            key.contains('/') && drawn.texts_in(*line).len() == 2 && drawn.texts_in(*line)[1] == name
+        });
+        if inputs
+            .map(|(_, line)| *line)
+            .chain([card])
+            .any(|place| drawn.texts_in(place)[0] != number)
+        {
+            found.push(format!("{name} does not have the number {number}"));
         }
     }
     found

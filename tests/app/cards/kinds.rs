@@ -46,7 +46,7 @@ fn a_log_has_a_line_for_each_group_and_the_name_of_its_product() {
 }
 
 #[test]
-fn dead_letters_have_a_dashed_arrow_and_a_reply_runs_below() {
+fn dead_letters_have_a_dashed_arrow_and_a_reply_names_its_reader() {
     let labels = drawn(&text(PARCEL_LABELS));
     for source in ["queue:aws.shipment-packed", "queue:aws.label-created"] {
         let arrow = labels.arrow(line(&labels, source), line(&labels, "queue:aws.dlq"));
@@ -54,10 +54,8 @@ fn dead_letters_have_a_dashed_arrow_and_a_reply_runs_below() {
     }
 
     let saga = drawn(&text(SAGA));
-    let ends = ["queue:rabbit.saga.replies", "service:saga-orchestrator"].map(|key| line(&saga, key));
-    let reply = saga.arrow(ends[0], ends[1]).expect("the reply");
-    let lowest = reply.points.iter().map(|(_, y)| *y).max();
-    assert!(saga.cards.iter().all(|(_, card)| Some(card.bottom) < lowest));
+    let replies = saga.texts_in(line(&saga, "queue:rabbit.saga.replies"));
+    assert_eq!(replies[1..], ["saga.replies", "↩ saga-orchestrator"]);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! A larger system is drawn as a flow of cards. The expected values are derived from the texts.
 
+mod answers;
 mod drawn;
 mod flaws;
 mod kinds;
@@ -80,12 +81,14 @@ fn the_stories_and_smaller_presets_keep_their_boxes() {
 }
 
 #[test]
-fn a_small_system_of_ones_own_keeps_its_columns_as_long_as_they_fit_on_a_laptop() {
-    let payment = include_str!("../../../src/app/saved/templates/payment.crash");
-    assert!(!fit::has_cards(&view(&text(payment)).picture));
-
-    let higher = payment.replace("outside bank", "outside fraud (id int)\noutside bank");
-    assert!(fit::has_cards(&view(&text(&higher)).picture));
+fn a_system_of_ones_own_is_always_cards() {
+    for small in [
+        include_str!("../../../src/app/saved/templates/payment.crash"),
+        include_str!("../../../src/app/saved/templates/system.crash"),
+    ] {
+        assert!(fit::has_cards(&view(&text(small)).picture));
+        assert_no_flaws(&text(small));
+    }
 }
 
 #[test]

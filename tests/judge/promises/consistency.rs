@@ -73,8 +73,10 @@ fn in_words(scenario: &Scenario, faults: &[Fault], assessment: &Assessment, lang
         assessment.numbers(scenario, language),
     );
     let main = assessment.main_numbers(scenario, language);
-    let owes_nothing =
-        [texts::count_nothing_owed(language), texts::count_nothing_due(language)].contains(&numbers.as_str());
+    let is_nothing_due = |promise: &crashpoint::model::program::Promise| {
+        numbers == texts::count_nothing_due(language, &promise.condition)
+    };
+    let owes_nothing = numbers == texts::count_nothing_owed(language) || scenario.promises.iter().any(is_nothing_due);
     // A promise's own sentence would praise effects that do not exist.
     let says_healthy = match owes_nothing && assessment.verdict.is_healthy() {
         true => {

@@ -54,6 +54,7 @@ pub(super) fn effects(assessment: &Assessment, scenario: &Scenario, language: La
         return Vec::new();
     }
     let mut lines = Vec::from_iter(assessment.promise_lines(scenario, language).into_iter().enumerate());
+    lines.retain(|(index, _)| !assessment.is_counted_by_another(*index));
     let is_main = |index: usize| Some(index) == assessment.main_promise();
     lines.sort_shared_by_key(|(index, line)| {
         (

@@ -61,6 +61,8 @@ pub fn BoxMenu(props: &BoxMenuProps) -> Html {
             </div>
             <p class="box-menu-note" role="status">{ with_code(&menu.note) }</p>
             <div ref={content} class="box-menu-content">
+                { inputs(menu, language, &send) }
+                { for menu.part.iter().map(|part| statuses(part, props)) }
                 <div class="box-menu-groups">{ for menu.groups.iter().map(|group| switches(group, props)) }</div>
                 <div class="box-menu-additions" aria-busy={menu.is_busy.then_some("true")}>
                     { for menu.additions.iter().map(|group| additions(group, &send)) }
@@ -86,6 +88,39 @@ fn names(part: &BoxView, props: &BoxMenuProps) -> Html {
             } else {
                 <span class="box-menu-kind">{ part.kind }</span>
             }
+        </div>
+    }
+}
+
+/// The switches and additions below are those of the chosen input.
+fn inputs(menu: &MenuView, language: Language, send: &Callback<MenuMessage>) -> Html {
+    let input = |(number, (name, is_chosen)): (usize, &(String, bool))| {
+        html! {
+            <button type="button" data-input={number.to_string()} aria-pressed={is_chosen.to_string()}
+                onclick={sends(send, MenuMessage::ChooseInput(number))}>{ name }</button>
+        }
+    };
+    html! {
+        <div class="box-menu-inputs" role="group" aria-label={texts::menu_input(language)} hidden={menu.inputs.is_empty()}>
+            <span>{ texts::menu_input(language) }</span>
+            <>{ for menu.inputs.iter().enumerate().map(input) }</>
+        </div>
+    }
+}
+
+fn statuses(part: &BoxView, props: &BoxMenuProps) -> Html {
+    let (language, send) = (props.language, props.send.reform(SwitchesMessage::Menu));
+    let field = |(number, status): (usize, &String)| {
+        let old = status.clone();
+        html! {
+            <NameField label={texts::menu_rename_status(language)} name={status.clone()} is_new={part.has_new_status && number == 0}
+                rename={send.reform(move |new| MenuMessage::RenameStatus(old.clone(), new))} />
+        }
+    };
+    html! {
+        <div key={props.menu.number} class="box-menu-statuses" hidden={part.statuses.is_empty()}>
+            <span>{ texts::menu_statuses(language, part.key.split(':').next().unwrap_or_default()) }</span>
+            <>{ for part.statuses.iter().enumerate().map(field) }</>
         </div>
     }
 }
@@ -117,7 +152,12 @@ fn use_focus(panel: &NodeRef, content: NodeRef, menu: &MenuView, tray: Option<&T
         }
     });
 
-    let (panel, is_new) = (panel.clone(), menu.part.as_ref().is_some_and(|part| part.is_new));
+    let (panel, is_new) = (
+        panel.clone(),
+        menu.part
+            .as_ref()
+            .is_some_and(|part| part.is_new || part.has_new_status),
+    );
     use_effect_with(menu.number, move |_| {
         if !is_new {
             browser::focus_on(&panel);
@@ -222,8 +262,8 @@ fn actions(part: &BoxView, props: &BoxMenuProps) -> Html {
                 </button>
             }
             <>{ for of_panels }</>
-            if part.is_removable {
-                <button type="button" class="box-menu-remove" onclick={sends(&send, MenuMessage::Remove)}>{ texts::remove(language) }</button>
+            if let Some(label) = part.removal {
+                <button type="button" class="box-menu-remove" onclick={sends(&send, MenuMessage::Remove)}>{ label }</button>
             }
         </div>
     }

@@ -6,8 +6,9 @@ use crate::app::switches::menu::{MENU, MenuNote};
 use crate::app::switches::state::SwitchesState;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
-use crate::change::edits::building::{AdditionKind, Additions, NameProblem, Named, Obstacle};
+use crate::change::edits::building::{AdditionKind, Additions, NameProblem, Named, Obstacle, Proposal};
 use crate::model::program::Program;
+use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,6 +19,8 @@ pub struct MenuView {
     pub title: String,
     /// None for *Design*.
     pub part: Option<BoxView>,
+    /// The name of each input of a service that has several, and whether the additions are for that.
+    pub inputs: Vec<(String, bool)>,
     pub groups: Vec<EntryGroup>,
     pub additions: Vec<AdditionGroup>,
     /// Runs are still to decide on additions.
@@ -30,13 +33,19 @@ pub struct MenuView {
 pub struct BoxView {
     /// `service:Warehouse`.
     pub key: String,
+    /// The key of the input that was clicked, or else the same.
+    pub selected: String,
     pub name: String,
     /// "service".
     pub kind: &'static str,
     /// Its name is selected for typing over.
     pub is_new: bool,
-    /// It can be removed, unlike a database or broker.
-    pub is_removable: bool,
+    /// The names of the statuses that it has or sets.
+    pub statuses: Vec<String>,
+    /// The first of them is selected for typing over.
+    pub has_new_status: bool,
+    /// "Remove", or "Remove input". A database or broker has none.
+    pub removal: Option<&'static str>,
     /// The kind and the name of the database of a table, or of the broker of a queue.
     pub owner: Option<(&'static str, String)>,
     /// The name of a queue's topic.
@@ -58,10 +67,10 @@ pub struct EntryGroup {
     pub entries: Vec<EntryView>,
 }
 
-/// The additions to one block of a service, or to a queue.
+/// Additions that stand under one heading.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AdditionGroup {
-    /// "Then it also …"; empty for a queue.
+    /// "Then it also …"; may be empty.
     pub heading: String,
     pub additions: Vec<AdditionView>,
 }
@@ -87,7 +96,7 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
     let additions = menu
         .additions
         .as_ref()
-        .map_or_else(Vec::new, |additions| addition_groups(additions, language));
+        .map_or_else(Vec::new, |additions| addition_groups(additions, program, language));
     let note = match (&menu.note, part) {
         (Some(note), Some(part)) => sentence(note, part, program, language),
         (None, Some(part @ (Part::Service(_) | Part::Queue(_)))) if additions.is_empty() && !is_busy => {
@@ -95,7 +104,8 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
         }
         _ => String::new(),
     };
-    let is_new_service = menu.is_new || session.is_beginning_of_system();
+    let is_new_part = menu.is_new && menu.input.is_none();
+    let is_new_service = is_new_part && menu.statuses.is_empty() || session.is_beginning_of_system();
     let saved_table = part
         .and_then(|part| Named::table_of(program, part))
         .filter(|_| is_new_service);
@@ -109,8 +119,18 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
             key: part.key(program),
             name: part.name(program).to_owned(),
             kind: texts::part_kind(language, part.kind()),
-            is_new: menu.is_new,
-            is_removable: !matches!(part, Part::Database(_) | Part::Broker(_)),
+            selected: menu.input.map_or_else(
+                || part.key(program),
+                |input| Part::key_of_input(&part.key(program), input),
+            ),
+            is_new: is_new_part,
+            statuses: menu.statuses.clone(),
+            has_new_status: menu.is_new && !is_new_part,
+            removal: match part {
+                Part::Database(_) | Part::Broker(_) => None,
+                _ if menu.removable_input(program).is_some() => Some(texts::menu_remove_input(language)),
+                _ => Some(texts::remove(language)),
+            },
             owner: owner(part, program, language),
             topic: Named::topic_of(program, part).map(|topic| topic.name(program).to_owned()),
             saved_table: saved_table.map(|table| table.name(program).to_owned()),
@@ -118,11 +138,23 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
             is_service: matches!(part, Part::Service(_)),
             state: texts::menu_show_state(language, part.kind()),
         }),
+        inputs: part.map_or_else(Vec::new, |part| inputs(part, menu.input.unwrap_or(0), program)),
         groups: entry_groups(state, row.map_or(&[], |row| &row.entries), part, program),
         additions,
         is_busy,
         note,
     })
+}
+
+fn inputs(part: Part, chosen: usize, program: &Program) -> Vec<(String, bool)> {
+    let Part::Service(service) = part else {
+        return Vec::new();
+    };
+    let inputs = ServiceInput::all(program, service);
+    let numbered = inputs.iter().enumerate().filter(|_| inputs.len() > 1);
+    numbered
+        .map(|(number, input)| (input.name(program), number == chosen))
+        .collect()
 }
 
 fn owner(part: Part, program: &Program, language: Language) -> Option<(&'static str, String)> {
@@ -172,6 +204,9 @@ fn entry_groups(
         return groups;
     };
     let mut own = entries_of(part);
+    // A switch stands with the input that it changes.
+    let input_of = |entry: &EntryView| state.row.as_ref()?.inputs.get(&entry.key).copied();
+    own.retain(|entry| input_of(entry).is_none_or(|input| input == state.menu.input.unwrap_or(0)));
     if let Part::Queue(_) = part {
         own.splice(..0, entries_of(Part::of_party(part.party(program))));
     }
@@ -188,38 +223,36 @@ fn without_subject(entry: &EntryView, subject: &str) -> EntryView {
     }
 }
 
-fn addition_groups(additions: &Additions, language: Language) -> Vec<AdditionGroup> {
-    let is_step = |kind| {
-        !matches!(
-            kind,
-            AdditionKind::Consumer | AdditionKind::OwnCopy | AdditionKind::Instance
-        )
+fn addition_groups(additions: &Additions, program: &Program, language: Language) -> Vec<AdditionGroup> {
+    let heading = |kind| match kind {
+        AdditionKind::Consumer | AdditionKind::OwnCopy | AdditionKind::Instance | AdditionKind::Job => "",
+        AdditionKind::Reader => texts::menu_read_by(language),
+        _ => texts::menu_then(language),
+    };
+    let view = |(number, proposal): &(usize, &Proposal)| AdditionView {
+        number: *number,
+        kind: proposal.kind.name(),
+        label: texts::menu_addition(
+            language,
+            proposal.kind.name(),
+            &proposal.other.map_or("", |other| other.name(program)),
+        ),
+        about: match proposal.kind {
+            AdditionKind::OwnCopy => texts::menu_about_copy(language),
+            AdditionKind::Instance => texts::menu_about_instance(language),
+            AdditionKind::Consumer if proposal.replaces_promise() => texts::menu_about_promise(language),
+            AdditionKind::Callback | AdditionKind::Refund | AdditionKind::Job => {
+                texts::menu_about(language, proposal.kind.name())
+            }
+            _ => "",
+        },
     };
     let offered = Vec::from_iter(additions.offered());
-    let blocks = offered.chunk_by(|(_, one), (_, next)| !is_step(one.kind) || one.subject == next.subject);
-    let has_several = blocks.clone().count() > 1;
-    blocks
-        .map(|block| {
-            let (_, first) = block[0];
-            let views = block.iter().map(|(number, proposal)| AdditionView {
-                number: *number,
-                kind: proposal.kind.name(),
-                label: texts::menu_addition(language, proposal.kind.name(), &proposal.subject),
-                about: match proposal.kind {
-                    AdditionKind::OwnCopy => texts::menu_about_copy(language),
-                    AdditionKind::Instance => texts::menu_about_instance(language),
-                    _ if proposal.replaces_promise() => texts::menu_about_promise(language),
-                    _ => "",
-                },
-            });
-            AdditionGroup {
-                heading: match is_step(first.kind) {
-                    true if has_several => texts::menu_then_in(language, &first.subject),
-                    true => texts::menu_then(language).to_owned(),
-                    false => String::new(),
-                },
-                additions: views.collect(),
-            }
+    let groups = offered.chunk_by(|(_, one), (_, next)| heading(one.kind) == heading(next.kind));
+    groups
+        .map(|group| AdditionGroup {
+            heading: heading(group[0].1.kind).to_owned(),
+            additions: group.iter().map(view).collect(),
         })
         .collect()
 }
@@ -227,8 +260,14 @@ fn addition_groups(additions: &Additions, language: Language) -> Vec<AdditionGro
 fn sentence(note: &MenuNote, part: Part, program: &Program, language: Language) -> String {
     let name = part.name(program);
     match note {
-        MenuNote::NotRenamed(_, new, NameProblem::Taken) => texts::menu_name_taken(language, new),
-        MenuNote::NotRenamed(_, new, NameProblem::OtherMeaning) => texts::menu_name_has_meaning(language, new),
+        MenuNote::StatusNotRenamed(_, NameProblem::Spelling) => {
+            texts::menu_name_spelling(language, "status").to_owned()
+        }
+        MenuNote::NotRenamed(_, new, NameProblem::Taken) | MenuNote::StatusNotRenamed(new, NameProblem::Taken) => {
+            texts::menu_name_taken(language, new)
+        }
+        MenuNote::NotRenamed(_, new, NameProblem::OtherMeaning)
+        | MenuNote::StatusNotRenamed(new, NameProblem::OtherMeaning) => texts::menu_name_has_meaning(language, new),
         MenuNote::NotRenamed(renamed, _, NameProblem::Spelling) => {
             texts::menu_name_spelling(language, renamed.kind()).to_owned()
         }

@@ -1,10 +1,11 @@
 //! The boxes of the picture on the screen: which one is under the pointer, and the place of its menu.
 
+use super::pointer::{carry, closest, closest_attribute};
 use super::{after, bounds, elements};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, document_element, window};
 use wasm_bindgen::JsCast;
-use web_sys::{DomRect, Element, HtmlElement, MouseEvent};
+use web_sys::{DomRect, Element, HtmlElement, MouseEvent, PointerEvent};
 use yew::{Callback, NodeRef};
 
 /// Between the menu and what it must not cover.
@@ -43,6 +44,36 @@ pub fn part_under(event: &MouseEvent) -> Option<String> {
 fn box_of(key: &str) -> Option<Element> {
     let found = document().query_selector_all(".picture-part").ok()?;
     elements(&found).find(|element| element.get_attribute("data-part").as_deref() == Some(key))
+}
+
+/// Left, top, width and height of the box of a part, in the window.
+pub fn place_of_part(key: &str) -> Option<[i32; 4]> {
+    let place = bounds::in_window(&box_of(key)?.first_element_child()?);
+    Some([place.left(), place.top(), place.width(), place.height()].map(|pixels| pixels as i32))
+}
+
+/// Calls with the key of the part or input whose "+" is pressed.
+pub fn on_press_of_plus(pressed: impl Fn(&PointerEvent, String) + 'static) -> EventListener {
+    EventListener::new(&document(), "pointerdown", move |event| {
+        let down = event
+            .dyn_ref::<PointerEvent>()
+            .filter(|down| down.button() == 0 && down.is_primary());
+        let key = closest(event, ".picture-plus").and_then(|_| closest_attribute(event, "data-part"));
+        if let Some((down, key)) = down.zip(key) {
+            pressed(down, key);
+        }
+    })
+}
+
+/// Puts a hint above a place of the window, clear of a finger, and within the window.
+pub fn place_above(hint: &NodeRef, (x, y): (i32, i32)) {
+    let Some(element) = hint.cast::<HtmlElement>() else {
+        return;
+    };
+    let size = element.get_bounding_client_rect();
+    let rightmost = f64::from(document_element().client_width()) - size.width() - GAP;
+    let left = (f64::from(x) - size.width() / 2.0).min(rightmost).max(GAP);
+    carry(hint, Some((left, f64::from(y) - size.height() - 3.0 * GAP)));
 }
 
 /// Sets `data-pointed` on one box, or on none.

@@ -38,3 +38,11 @@ pub fn drop_second_clicks() -> [EventListener; 2] {
         })
     })
 }
+
+/// Drops the click that follows the end of a drag, if there is one.
+pub fn drop_next_click() {
+    let options = EventListenerOptions::run_in_capture_phase();
+    let listener =
+        EventListener::new_with_options(&window(), "click", options, web_sys::Event::stop_immediate_propagation);
+    super::after(0, move || drop(listener)).forget();
+}

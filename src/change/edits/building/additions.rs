@@ -1,9 +1,8 @@
 //! The additions that one part offers. Each must compile, and without faults keep its new promise and all that held before.
 
 use super::draft::{Draft, Proposal};
-use super::promises::broken_without_faults;
-use super::{consumers, steps};
-use crate::change::edits::read;
+use super::promises::{broken_without_faults, kept};
+use super::proposals;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::writing::stated_results;
 use crate::model::program::Scenario;
@@ -13,6 +12,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub(crate) struct Additions {
     pub text: Rc<str>,
+    /// The number of the input of a service.
+    pub input: usize,
     scenario: Rc<Scenario>,
     proposals: Vec<Proposal>,
     /// The promises that the text breaks without faults. The first check finds them.
@@ -20,17 +21,31 @@ pub(crate) struct Additions {
 }
 
 impl Additions {
-    /// Finds the proposals, and checks none.
-    pub fn of(text: &Rc<str>, scenario: &Rc<Scenario>, part: Part) -> Additions {
-        let editable = Editable::new(text, scenario);
-        let proposals = match part {
-            Part::Service(service) => steps::proposals(&editable, service),
-            Part::Queue(queue) => consumers::proposals(&editable, queue),
-            Part::Database(_) | Part::Broker(_) | Part::Table { .. } | Part::Outside(_) => Vec::new(),
-        };
+    /// Finds the proposals of a menu, and checks none. `input` is the number of the input of a service.
+    pub fn of(text: &Rc<str>, scenario: &Rc<Scenario>, part: Part, input: usize) -> Additions {
+        Additions::new(
+            text,
+            scenario,
+            input,
+            proposals::of_menu(&Editable::new(text, scenario), part, input),
+        )
+    }
+
+    /// The same for those that connect the part with another one.
+    pub fn of_drag(text: &Rc<str>, scenario: &Rc<Scenario>, part: Part, input: usize) -> Additions {
+        Additions::new(
+            text,
+            scenario,
+            input,
+            proposals::of_drag(&Editable::new(text, scenario), part, input),
+        )
+    }
+
+    fn new(text: &Rc<str>, scenario: &Rc<Scenario>, input: usize, proposals: Vec<Proposal>) -> Additions {
         Additions {
             text: Rc::clone(text),
             scenario: Rc::clone(scenario),
+            input,
             proposals,
             broken: None,
         }
@@ -39,7 +54,15 @@ impl Additions {
     /// The proposals that no run has refused yet, each with its number.
     pub fn offered(&self) -> impl Iterator<Item = (usize, &Proposal)> {
         let numbered = self.proposals.iter().enumerate();
-        numbered.filter(|(_, proposal)| !proposal.drafts.is_empty())
+        numbered.filter(|(_, proposal)| proposal.is_possible())
+    }
+
+    /// The proposal that connects with this part, and its number. It may have been refused.
+    pub fn towards(&self, other: Part) -> Option<(usize, &Proposal)> {
+        self.proposals
+            .iter()
+            .enumerate()
+            .find(|(_, proposal)| proposal.other == Some(other))
     }
 
     pub fn is_pending(&self) -> bool {
@@ -71,13 +94,9 @@ impl Additions {
             return;
         };
         let proposal = &mut self.proposals[number];
-        let text = &proposal.drafts[0].text;
-        proposal.is_checked = read(text).is_some_and(|scenario| {
-            let broken = broken_without_faults(text, &scenario);
-            broken.iter().all(|promise| broken_before.contains(promise))
-        });
-        if !proposal.is_checked {
-            proposal.drafts.remove(0);
+        match kept(&proposal.drafts[0].text, broken_before) {
+            Some(text) => (proposal.drafts[0].text, proposal.is_checked) = (text, true),
+            None => _ = proposal.drafts.remove(0),
         }
     }
 }

@@ -4,38 +4,35 @@ use super::draft::{AdditionKind, Draft, Proposal};
 use super::item::{Item, ItemKey};
 use super::places::places;
 use super::promises::{head, promises, with_head};
+use super::refusals::Refusal;
 use super::{names, topics};
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::switches::{self, SwitchKind};
 use crate::change::edits::writing::declaring::{MESSAGE, NewReceiver};
 use crate::language::edit::insert_promise;
-use crate::language::outline::{Block, Outline, Splice, Word, Words};
-use crate::language::parse_if_valid;
+use crate::language::outline::{Block, Outline, Word, Words};
+use crate::model::program::part::Part;
 use crate::model::program::{Program, PromiseKind, Relation, Service, TriggerKind};
 
 pub(super) fn proposals(editable: &Editable<'_>, queue: u16) -> Vec<Proposal> {
     let receivers = receivers(&editable.scenario.program, queue);
     if receivers.is_empty() {
-        return vec![Proposal::new(
-            AdditionKind::Consumer,
-            "",
-            first_consumer(editable, queue),
-        )];
+        return vec![Proposal::new(AdditionKind::Consumer, first_consumer(editable, queue))];
     }
-    let copy = Proposal::new(AdditionKind::OwnCopy, "", own_copy(editable, queue).unwrap_or_default());
-    let instances = receivers.into_iter().map(|service| {
+    let copy = Proposal::new(AdditionKind::OwnCopy, own_copy(editable, queue).unwrap_or_default());
+    let instances = receivers.into_iter().map(|(number, service)| {
         let drafts = Vec::from_iter(another_instance(editable, service));
-        Proposal::new(AdditionKind::Instance, &service.name, drafts)
+        Proposal::new(AdditionKind::Instance, drafts).with(Part::Service(number))
     });
     std::iter::once(copy).chain(instances).collect()
 }
 
-pub(super) fn receivers(program: &Program, queue: u16) -> Vec<&Service> {
-    let receives = |service: &&Service| {
+fn receivers(program: &Program, queue: u16) -> Vec<(u16, &Service)> {
+    let receives = |(_, service): &(u16, &Service)| {
         let mut triggers = service.triggers.iter();
         triggers.any(|trigger| matches!(trigger.kind, TriggerKind::Receive { queue: own, .. } if own == queue))
     };
-    program.services.iter().filter(receives).collect()
+    (0..).zip(&program.services).filter(receives).collect()
 }
 
 /// The promise of one message in this queue for each item.
@@ -58,11 +55,14 @@ fn values(editable: &Editable<'_>, queue: u16) -> Vec<(String, ItemKey)> {
     let mut values = Vec::from_iter(of_promise);
     let items = promised.map(|(_, item)| item).into_iter().chain(Item::all(editable));
     for item in items.chain(Item::each_of(editable, relation)) {
-        let best = item.keys_in(editable, relation).into_iter().next();
-        let value = best.map(|key| (key.value_in(MESSAGE), key));
-        values.extend(value.filter(|value| !values.contains(value)));
+        values.extend(best_value(editable, &item, queue).filter(|value| !values.contains(value)));
     }
     values
+}
+
+fn best_value(editable: &Editable<'_>, item: &Item, queue: u16) -> Option<(String, ItemKey)> {
+    let key = item.keys_in(editable, Relation::Queue(queue)).into_iter().next()?;
+    Some((key.value_in(MESSAGE), key))
 }
 
 /// The `x` of a promise with `matching x = cause.id`. It may be any expression, such as `split_part(effect.body, ':', 2)`.
@@ -85,32 +85,49 @@ fn first_consumer(editable: &Editable<'_>, queue: u16) -> Vec<Draft> {
     let draft = |(value, key): &(String, ItemKey)| {
         let replaced = promised.as_ref().filter(|(_, item)| *item == key.item);
         let replaced = replaced.map(|(promise, _)| *promise);
-        with_consumer(editable, name, (key, value), Vec::new(), replaced)
+        with_consumer(editable, (&names::consumer(editable), name), (key, value), replaced)
     };
     let mut drafts = Vec::from_iter(values(editable, queue).iter().filter_map(draft));
     drafts.dedup();
     drafts
 }
 
-/// On a log the new service is another group. Else it gets a queue of its own, behind a topic.
-fn own_copy(editable: &Editable<'_>, queue: u16) -> Option<Vec<Draft>> {
+/// Returns the text in which a further service can get every message of a queue, and the name of the queue that it must read.
+/// On a log it is another group. Else, if the queue has a receiver, it gets a queue of its own behind a topic.
+pub(super) fn with_queue_for(editable: &Editable<'_>, queue: u16, service: &str) -> Option<(String, String)> {
     let program = &editable.scenario.program;
     let schema = &program.queues[usize::from(queue)];
-    let (name, splices) = if schema.rules.partitions.is_some() {
-        (schema.name.to_string(), Vec::new())
-    } else if topics::topic_of(program, queue).is_some() {
-        topics::with_further_queue(editable, queue, &names::consumer(editable).0)?
-    } else {
-        let text = topics::with_topic(editable, queue, &receivers(program, queue).first()?.name)?;
-        let scenario = parse_if_valid(&text)?;
-        topics::topic_of(&scenario.program, queue)?;
-        return own_copy(&Editable::new(&text, &scenario), queue);
+    let receivers = receivers(program, queue);
+    let Some((_, first)) = receivers.first().filter(|_| schema.rules.partitions.is_none()) else {
+        return Some((editable.text.to_owned(), schema.name.to_string()));
     };
-    let values = [values_of_receivers(editable, queue), values(editable, queue)].concat();
-    let draft = |(value, key): &(String, ItemKey)| with_consumer(editable, &name, (key, value), splices.clone(), None);
-    let mut drafts = Vec::from_iter(values.iter().filter_map(draft));
-    drafts.dedup();
-    Some(drafts)
+    let text = match topics::topic_of(program, queue) {
+        Some(_) => editable.text.to_owned(),
+        None => topics::with_topic(editable, queue, &first.name)?,
+    };
+    editable.then(&text, |now| {
+        let (name, splices) = topics::with_further_queue(now, queue, service)?;
+        Some((now.spliced(splices), name))
+    })
+}
+
+fn own_copy(editable: &Editable<'_>, queue: u16) -> Option<Vec<Draft>> {
+    let (text, name) = with_queue_for(editable, queue, &names::consumer(editable).0)?;
+    editable.then(&text, |now| {
+        let refusal = Refusal::of(now).filter(|refusal| refusal.queues(now).contains(&queue));
+        let values = match refusal {
+            Some(refusal) => Vec::from_iter(refusal.messages(now).and_then(|item| best_value(now, &item, queue))),
+            None => [values_of_receivers(now, queue), values(now, queue)].concat(),
+        };
+        let names = names::consumer(editable);
+        let mut drafts = Vec::from_iter(
+            values
+                .iter()
+                .filter_map(|(value, key)| with_consumer(now, (&names, &name), (key, value), None)),
+        );
+        drafts.dedup();
+        Some(drafts)
+    })
 }
 
 /// The expressions by which the present receivers take an item out of a message, such as a field of its JSON.
@@ -144,42 +161,36 @@ fn with_message_renamed(value: &str, message: &str) -> Option<String> {
     (!splices.is_empty()).then(|| outline.spliced(splices))
 }
 
-/// `value` is the key of the item, as an expression of the program.
+/// `value` is the key of the item, as an expression of the program. The names are those of the service, its table and its queue.
 fn with_consumer(
     editable: &Editable<'_>,
-    queue: &str,
+    ((service, table), queue): (&(String, String), &str),
     (key, value): (&ItemKey, &str),
-    mut splices: Vec<Splice>,
     replaced: Option<&Block<'_>>,
 ) -> Option<Draft> {
-    let (service, table) = names::consumer(editable);
-    let database = names::database_of(editable, &service);
+    let database = names::database_of(editable, service);
     let receiver = NewReceiver {
-        service: &service,
+        service,
         database: &database,
-        tables: &[&key.table(&table)],
+        tables: &[&key.table(table)],
         queue,
-        pass: &[&key.insert(&table, value), &format!("ack {MESSAGE}")],
+        pass: &[&key.insert(table, value), &format!("ack {MESSAGE}")],
     };
-    splices.extend(receiver.splices(editable)?);
+    let splices = receiver.splices(editable)?;
     let promise = key.promise(&format!("{database}.{table}"));
     let text = match replaced {
         Some(replaced) => editable.spliced([splices, with_head(editable, replaced, promise)].concat()),
         None => insert_promise(&editable.spliced(splices), &promise),
     };
     Some(Draft {
-        text,
-        new_part: Some(format!("service:{service}")),
         replaces_promise: replaced.is_some(),
+        ..Draft::new(text, Some(format!("service:{service}")))
     })
 }
 
 fn another_instance(editable: &Editable<'_>, service: &Service) -> Option<Draft> {
     let key = format!("{}:{}", SwitchKind::Instances.name(), service.name);
     let count = (service.instances + 1).to_string();
-    Some(Draft {
-        text: switches::with_choice(editable.text, editable.scenario, (&key, &count))?,
-        new_part: None,
-        replaces_promise: false,
-    })
+    let text = switches::with_choice(editable.text, editable.scenario, (&key, &count))?;
+    Some(Draft::new(text, None))
 }

@@ -64,6 +64,10 @@ pub(super) fn with_statement(
         }
         None => (Position::behind(&bodies, line)?, statement.to_owned()),
     };
+    // A job that only marks its row so far does the new work first.
+    if is_mark(editable, line) && !awaits_commit {
+        return Some(vec![editable.new_lines(lines.start, lines.start, &statement)]);
+    }
     let assignment = anchor.assignment.as_ref();
     splices.extend(assignment.map(|assignment| editable.new_lines(lines.start, lines.start, assignment)));
     let at = end_of_work(editable, line, position, is_write);

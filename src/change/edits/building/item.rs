@@ -4,8 +4,9 @@
 //! counts its own messages.
 
 use super::promises::{head, promises};
-use crate::base::fact::INITIAL;
-use crate::base::value::Name;
+use crate::base::fact::{Change, INITIAL};
+use crate::base::sorting::SharedSort;
+use crate::base::value::{Name, Value};
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::writing::blocks::in_sql;
 use crate::change::suggest::{Pairing, pairings};
@@ -74,6 +75,30 @@ impl Item {
         })
     }
 
+    /// Those of its rows that meet a condition.
+    pub fn restricted(&self, condition: &str) -> Item {
+        Item {
+            set: format!("{} where {condition}", self.set),
+            ..self.clone()
+        }
+    }
+
+    /// The entries of another relation, told apart by the field in which they name this item.
+    pub fn as_entries_of(&self, editable: &Editable<'_>, relation: Relation) -> Option<Item> {
+        let key = self.keys_in(editable, relation).into_iter().next()?;
+        Some(Item {
+            column: key.pairing.column().clone(),
+            ..Item::each_of(editable, relation)?
+        })
+    }
+
+    /// The key of each item in the run without faults.
+    pub fn keys<'e>(&self, editable: &'e Editable<'_>) -> Vec<&'e Value> {
+        let facts = editable.end().facts(self.relation).iter();
+        let inserts = facts.filter(|fact| fact.change == Change::Insert);
+        inserts.filter_map(|fact| fact.row.get(&self.column)).collect()
+    }
+
     /// Returns the ways in which the entries of a relation name this item in the run without faults, the best first.
     pub fn keys_in(&self, editable: &Editable<'_>, relation: Relation) -> Vec<ItemKey> {
         let end = editable.end();
@@ -91,7 +116,11 @@ impl Item {
                 .unwrap_or_else(|| editable.type_in(&[relation], pairing.column())),
             pairing,
         };
-        let found = pairings(editable.scenario, end, relation, self.relation, &self.column);
+        let mut found = pairings(editable.scenario, end, relation, self.relation, &self.column);
+        // Two queues have their `order_id` in common, and not only the end of their ids.
+        if matches!(self.relation, Relation::Queue(_)) && *self.column != *"id" {
+            found.sort_shared_by_key(|pairing| *pairing.column() != self.column);
+        }
         found.into_iter().map(key).collect()
     }
 
@@ -126,6 +155,21 @@ impl ItemKey {
     fn promise_by(&self, effects: &str, pairing: &Pairing) -> String {
         let matching = pairing.matching(&self.item.column);
         format!("promise one {effects} for each {} matching {matching}", self.item.set)
+    }
+
+    /// The condition that pairs an `effect` in the relation of the key with its `cause`.
+    pub fn matching(&self) -> String {
+        self.pairing.matching(&self.item.column)
+    }
+
+    /// The condition for the row of the item that the entry in a variable names.
+    pub fn finding_item(&self, variable: &str) -> String {
+        match self.pairing.is_equal() {
+            true => format!("{} = {}", self.item.column, self.value_in(variable)),
+            false => self
+                .pairing
+                .condition(&format!("{variable}.{}", self.pairing.column()), &self.item.column),
+        }
     }
 
     /// The expression that reads the key from the row or message in a variable.

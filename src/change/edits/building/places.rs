@@ -3,6 +3,7 @@
 //! The new step goes into the block of an *anchor*: a line that writes the item's own row, message or call.
 
 use super::item::{Item, ItemKey};
+use super::refusals::Refusal;
 use crate::base::sorting::SharedSort;
 use crate::change::edits::reading::editable::{Editable, free};
 use crate::change::edits::reading::facts::{StepFacts, is_promised};
@@ -42,6 +43,10 @@ pub(super) fn places<'d>(editable: &'d Editable<'d>, triggers: &[&'d Block<'d>])
     let mut items = Item::all(editable);
     let own_item = own.and_then(|(_, relation)| Item::each_of(editable, relation));
     items.extend(own_item.filter(|item| !items.contains(item)));
+    let block = triggers.first().and_then(|trigger| editable.facts_of(trigger));
+    if let Some(refused) = block.and_then(|facts| Refusal::of(editable)?.item_at(editable, facts.block)) {
+        items = vec![refused];
+    }
 
     let of_item = |item: &Item| {
         let mut places = with_own_keys(editable, item, &writes);
@@ -149,7 +154,7 @@ fn with_message_key<'d>(
 }
 
 impl<'d> Anchor<'d> {
-    fn new(line: &'d Block<'d>, value: String) -> Anchor<'d> {
+    pub fn new(line: &'d Block<'d>, value: String) -> Anchor<'d> {
         Anchor {
             line,
             value,

@@ -5,6 +5,7 @@
 mod comparison;
 mod dangling;
 mod extent;
+mod inputs;
 mod remainder;
 mod service_code;
 mod statements;
@@ -12,7 +13,9 @@ mod stored_requests;
 
 use super::consumers::promise_of_queue;
 use super::item::Item;
-use super::promises::{broken_without_faults, head, promises, with_head};
+use super::promises::{broken_without_faults, head, kept, promises, with_head};
+use super::refusals::without_branches;
+use super::statuses::without_withdrawn;
 use super::topics;
 use crate::change::edits::read;
 use crate::change::edits::reading::editable::Editable;
@@ -22,18 +25,41 @@ use crate::change::edits::writing::stated_results;
 use crate::language::edit::insert_promise;
 use crate::language::outline::{Block, Outline, Splice, Words};
 use crate::model::program::part::Part;
-use crate::model::program::{Fault, MissingSite, Promise, Relation, Scenario};
+use crate::model::program::{Fault, MissingSite, Relation, Scenario};
 use extent::{Extent, limits_messages};
+use inputs::Removed;
 use std::rc::Rc;
 
 pub(crate) use extent::Obstacle;
 
 /// Returns the text without a service, table, queue or outside party.
 pub(crate) fn without(text: &str, scenario: &Scenario, part: Part) -> Result<String, Obstacle> {
-    let (direct, direct_scenario, part) = stored_requests::sent_directly_for(text, scenario, part);
-    let (rest, remaining) = cut(&direct, &direct_scenario, part)?;
-    let rest = without_lost_faults(&rest, scenario, &remaining);
-    Ok(stated_results::after_edit(text, &without_new_gaps(text, &rest)))
+    let original = Editable::new(text, scenario);
+    without_all(&original, &inputs::going_with_part(&original, part))
+}
+
+/// The same for the `receive` with this number among the inputs of a service.
+pub(crate) fn without_input(text: &str, scenario: &Scenario, service: u16, input: usize) -> Result<String, Obstacle> {
+    let original = Editable::new(text, scenario);
+    without_all(&original, &inputs::going_with_input(&original, service, input))
+}
+
+fn without_all(original: &Editable<'_>, all: &[Removed]) -> Result<String, Obstacle> {
+    let (mut rest, mut remaining) = (original.text.to_owned(), Rc::new(original.scenario.clone()));
+    for removed in all {
+        // It can have gone with an earlier one.
+        if let Some((text, scenario, part)) = removed.as_part(&rest, &remaining)? {
+            let (direct, direct_scenario, part) = stored_requests::sent_directly_for(&text, &scenario, part);
+            (rest, remaining) = cut(&direct, &direct_scenario, part)?;
+        }
+    }
+    let rest = without_lost_faults(&rest, original.scenario, &remaining);
+    let rest = without_withdrawn(original, without_branches(original, rest));
+    let rest = with_promises_kept(original, rest)?;
+    Ok(stated_results::after_edit(
+        original.text,
+        &without_new_gaps(original.text, &rest),
+    ))
 }
 
 fn cut(text: &str, scenario: &Scenario, part: Part) -> Result<(String, Rc<Scenario>), Obstacle> {
@@ -54,7 +80,6 @@ fn cut(text: &str, scenario: &Scenario, part: Part) -> Result<(String, Rc<Scenar
     let own_name = || Obstacle::NeededBy(part.name(&scenario.program).to_owned());
     let remaining = read(&rest).ok_or_else(own_name)?;
     comparison::check(scenario, &extent, &remaining)?;
-    check_promises(&editable, &extent, &rest, &remaining)?;
     Ok((rest, remaining))
 }
 
@@ -64,7 +89,7 @@ fn cut_declarations(editable: &Editable<'_>, extent: &Extent<'_>, removal: &mut 
     }
 }
 
-/// Takes removed databases out of the `on` of services, and removed queues out of topics.
+/// Takes removed databases out of the `on` of services, and removed queues out of topics and `calls back`.
 fn shortened_lists(editable: &Editable<'_>, extent: &Extent<'_>, removal: &mut Removal<'_>) -> Vec<Splice> {
     let program = &editable.scenario.program;
     let remaining = |parts: Vec<Part>| {
@@ -76,6 +101,16 @@ fn shortened_lists(editable: &Editable<'_>, extent: &Extent<'_>, removal: &mut R
         let databases = remaining(service.databases.iter().copied().map(Part::Database).collect());
         if databases.len() < service.databases.len() && !removal.is_cut(line) {
             splices.extend(with_list(editable, line, ("on", "from"), &databases));
+        }
+    }
+    for (line, party) in editable.declared("outside").zip(&program.outsides) {
+        if party
+            .callback
+            .is_some_and(|hooks| extent.has(Relation::Queue(hooks.queue)))
+            && !removal.is_cut(line)
+        {
+            let clause = line.words.locate("calls back").map(|words| &line.words[words.start..]);
+            splices.extend(clause.map(|clause| editable.removed(clause)));
         }
     }
     for topic in extent.shortened_topics() {
@@ -148,26 +183,21 @@ fn promise_unread_queues(
     new_promises
 }
 
-/// Each remaining promise that held without faults must still hold.
-fn check_promises(
-    editable: &Editable<'_>,
-    extent: &Extent<'_>,
-    rest: &str,
-    remaining: &Scenario,
-) -> Result<(), Obstacle> {
-    let broken = broken_without_faults(rest, remaining);
-    if broken.is_empty() {
-        return Ok(());
+/// Each remaining promise that held without faults must still hold. A new one need not hold for a refused item.
+fn with_promises_kept(original: &Editable<'_>, rest: String) -> Result<String, Obstacle> {
+    let broken_before = broken_without_faults(original.text, original.scenario);
+    if let Some(excused) = kept(&rest, &broken_before) {
+        return Ok(excused);
     }
-    let broken_before = broken_without_faults(editable.text, editable.scenario);
-    let is_harmed = |(block, _): &(&Block<'_>, &Promise)| {
-        let promise = editable.code(&head(block));
-        broken.contains(&promise) && !broken_before.contains(&promise)
-    };
-    match promises(editable).find(is_harmed) {
-        Some((_, promise)) => Err(extent.needed_for(promise)),
-        None => Ok(()),
-    }
+    let held = promises(original).map(|(block, _)| original.code(&head(block)));
+    let held = Vec::from_iter(held.filter(|promise| !broken_before.contains(promise)));
+    let harmed = original.then(&rest, |now| {
+        let broken = broken_without_faults(now.text, now.scenario);
+        let is_harmed = |promise: &String| held.contains(promise) && broken.contains(promise);
+        let (_, promise) = promises(now).find(|(block, _)| is_harmed(&now.code(&head(block))))?;
+        Some(Obstacle::of_promise(&now.scenario.program, promise, &[]))
+    });
+    harmed.map_or(Ok(rest), Err)
 }
 
 /// Cuts the faults whose step or party is gone.

@@ -1,6 +1,7 @@
 //! Gives a part or a topic another name. What is named after it follows, where the run stays the same.
 
 mod followers;
+mod status;
 mod words;
 
 use super::named::Named;
@@ -13,6 +14,8 @@ use crate::judge::verdict::judge;
 use crate::model::program::part::Part;
 use crate::model::program::{FindingKind, Program, Scenario};
 use std::rc::Rc;
+
+pub(crate) use status::{renamed_status, statuses_of};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NameProblem {
@@ -30,11 +33,7 @@ pub(crate) fn renamed(
     named: Named,
     name: &str,
 ) -> Result<(String, Program), NameProblem> {
-    let mut renaming = Renaming {
-        text: text.to_owned(),
-        scenario: Rc::clone(scenario),
-        outcome: outcome(scenario),
-    };
+    let mut renaming = Renaming::of(text, scenario);
     renaming.rename(named, name)?;
     for follower in followers::of(&scenario.program, named, name) {
         // A follower that can take none of its names keeps the present one.
@@ -56,6 +55,14 @@ struct Renaming {
 }
 
 impl Renaming {
+    fn of(text: &str, scenario: &Rc<Scenario>) -> Renaming {
+        Renaming {
+            text: text.to_owned(),
+            scenario: Rc::clone(scenario),
+            outcome: outcome(scenario),
+        }
+    }
+
     fn rename(&mut self, named: Named, name: &str) -> Result<(), NameProblem> {
         if !is_well_spelled(named, name) {
             return Err(NameProblem::Spelling);

@@ -1,6 +1,7 @@
 //! The additions to a service: it saves a row, sends an event, calls a service or a provider, or sends a mail.
 
 use super::draft::{AdditionKind, Draft, Proposal};
+use super::flow::line_of;
 use super::insertion::with_statement;
 use super::item::ItemKey;
 use super::names;
@@ -10,6 +11,7 @@ use crate::change::edits::reading::outbox::{Outbox, outboxes};
 use crate::change::edits::writing::declaring::{behind_last, new_database, new_service};
 use crate::language::edit::insert_promise;
 use crate::language::outline::{Block, Splice};
+use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
 use crate::model::program::product::Clause;
 
@@ -22,85 +24,79 @@ const KINDS: [AdditionKind; 5] = [
 ];
 
 /// The table, queue, service or outside party that a new step goes to.
-struct Target {
+pub(super) struct Target {
     /// Its key: `table:shop.bookings`.
-    part: String,
+    pub part: String,
     /// The set of its effects, as a promise writes it.
     effects: String,
-    declaration: Vec<Splice>,
+    pub declaration: Vec<Splice>,
     /// Gives the new statement for the key of an item.
-    statement: Box<dyn Fn(&str) -> String>,
+    pub statement: Box<dyn Fn(&str) -> String>,
 }
 
-pub(super) fn proposals(editable: &Editable<'_>, number: u16) -> Vec<Proposal> {
-    let Some(service) = editable.declaration(Part::Service(number)) else {
-        return Vec::new();
+pub(super) fn proposals(editable: &Editable<'_>, input: &ServiceInput) -> Vec<Proposal> {
+    let triggers = triggers_for(editable, input);
+    let places = places(editable, &triggers);
+    let proposal = |kind| {
+        let target = |place: &Place<'_>| match kind {
+            AdditionKind::Row => table(editable, place),
+            AdditionKind::Event => queue(editable, &place.key, &names::QUEUES),
+            AdditionKind::Service => called_service(editable, &place.key),
+            AdditionKind::Mail => outside(editable, &place.key, &names::MAIL_SERVERS),
+            _ => outside(editable, &place.key, &names::PROVIDERS),
+        };
+        let drafts = places.iter().filter_map(|place| draft(editable, place, target(place)?));
+        Proposal::new(kind, drafts.collect())
     };
-    let service = sender_behind(editable, service).unwrap_or(service);
-    // The inputs are one block: each of them brings some of the items.
-    let triggers = service.children.iter().filter(|trigger| !editable.is_method(trigger));
-    let triggers = triggers.filter(|trigger| editable.facts_of(trigger).is_some());
-    let (inputs, others): (Vec<&Block<'_>>, Vec<&Block<'_>>) = triggers.partition(|trigger| trigger.is("at"));
-    let blocks = std::iter::once(inputs).chain(others.into_iter().map(|trigger| vec![trigger]));
-
-    let mut proposals = Vec::new();
-    for triggers in blocks.filter(|triggers| !triggers.is_empty()) {
-        let places = places(editable, &triggers);
-        for kind in KINDS {
-            let drafts = places.iter().filter_map(|place| draft(editable, service, kind, place));
-            proposals.push(Proposal::new(
-                kind,
-                &trigger_name(editable, triggers[0]),
-                drafts.collect(),
-            ));
-        }
-    }
-    proposals
+    KINDS.into_iter().map(proposal).collect()
 }
 
-/// A relay that an edit has written only passes requests on. A new step belongs to the service that stores them.
-fn sender_behind<'d>(editable: &'d Editable<'d>, relay: &Block<'_>) -> Option<&'d Block<'d>> {
-    let mut written = outboxes(editable).into_iter().filter(Outbox::has_own_form);
-    let outbox = written.find(|outbox| outbox.relay().service.line == relay.line && relay.children.len() == 1)?;
-    editable.path_to(outbox.inserts[0].line).first().copied()
+/// The ways in which a trigger can call a new outside party, which gets the first free one of these names.
+pub(super) fn calling<'d>(editable: &'d Editable<'d>, trigger: &'d Block<'d>, names: &[&str]) -> Vec<Draft> {
+    let places = places(editable, &[trigger]).into_iter();
+    places
+        .filter_map(|place| draft(editable, &place, outside(editable, &place.key, names)?))
+        .collect()
 }
 
-/// `receive events`, `every 10s`, `start`.
-fn trigger_name(editable: &Editable<'_>, trigger: &Block<'_>) -> String {
-    let length = match trigger.words.get(2) {
-        _ if trigger.is("start") || trigger.is("stop") => 1,
-        Some(dot) if dot.is(".") => 4,
-        _ => 2,
+/// A relay that an edit has written only passes requests on. A new step belongs to the first input that stores them.
+fn triggers_for<'d>(editable: &'d Editable<'d>, input: &ServiceInput) -> Vec<&'d Block<'d>> {
+    let lines =
+        |input: &ServiceInput| Vec::from_iter(input.blocks.iter().filter_map(|block| line_of(editable, *block)));
+    let is_relay = |outbox: &Outbox<'_>| {
+        let relay = outbox.relay();
+        outbox.has_own_form()
+            && relay.service.children.len() == 1
+            && lines(input).iter().any(|line| line.line == relay.trigger.line)
     };
-    editable.code(&trigger.words[..length.min(trigger.words.len())])
+    let sender = outboxes(editable).into_iter().find(is_relay).and_then(|outbox| {
+        let block = editable.facts_of(outbox.inserts[0])?.block;
+        let mut inputs = ServiceInput::all(&editable.scenario.program, block.service).into_iter();
+        inputs.find(|input| input.blocks.contains(&block))
+    });
+    lines(sender.as_ref().unwrap_or(input))
 }
 
-fn draft(editable: &Editable<'_>, service: &Block<'_>, kind: AdditionKind, place: &Place<'_>) -> Option<Draft> {
-    let key = &place.key;
-    let target = match kind {
-        AdditionKind::Row => table(editable, service, place)?,
-        AdditionKind::Event => queue(editable, key)?,
-        AdditionKind::Service => called_service(editable, key)?,
-        AdditionKind::Mail => outside(editable, key, &names::MAIL_SERVERS)?,
-        _ => outside(editable, key, &names::PROVIDERS)?,
-    };
+fn draft(editable: &Editable<'_>, place: &Place<'_>, target: Target) -> Option<Draft> {
+    let is_write = target.part.starts_with("table:");
     let mut splices = Vec::new();
     for anchor in &place.anchors {
-        let statement = (target.statement)(&anchor.value);
-        splices.extend(with_statement(editable, anchor, &statement, kind == AdditionKind::Row)?);
+        splices.extend(with_statement(
+            editable,
+            anchor,
+            &(target.statement)(&anchor.value),
+            is_write,
+        )?);
     }
     // A new service can begin where the statement ends, and must come second.
     splices.extend(target.declaration);
-    let promise = key.promise(&target.effects);
-    Some(Draft {
-        text: insert_promise(&editable.spliced(splices), &promise),
-        new_part: Some(target.part),
-        replaces_promise: false,
-    })
+    let text = insert_promise(&editable.spliced(splices), &place.key.promise(&target.effects));
+    Some(Draft::new(text, Some(target.part)))
 }
 
 /// A table in the database of the item's own step, or else in the first one of the service, or in a new one.
-fn table(editable: &Editable<'_>, service: &Block<'_>, place: &Place<'_>) -> Option<Target> {
+fn table(editable: &Editable<'_>, place: &Place<'_>) -> Option<Target> {
+    let service = *editable.path_to(place.anchors.first()?.line.line).first()?;
     let name = names::unused(editable, &names::TABLES);
     let line = place.key.table(&name);
     let first = editable.service(service)?.databases.first();
@@ -127,10 +123,17 @@ fn table(editable: &Editable<'_>, service: &Block<'_>, place: &Place<'_>) -> Opt
     })
 }
 
-/// A queue in the last broker, or in a new one.
-fn queue(editable: &Editable<'_>, key: &ItemKey) -> Option<Target> {
-    let name = names::unused(editable, &names::QUEUES);
-    let (broker, declaration) = match editable.declared("broker").next_back() {
+/// A queue in the last broker that is not one of web hooks, or in a new one.
+pub(super) fn queue(editable: &Editable<'_>, key: &ItemKey, names: &[&str]) -> Option<Target> {
+    let (program, name) = (&editable.scenario.program, names::unused(editable, names));
+    let has_hooks = |broker: &Part| {
+        broker
+            .members(program)
+            .iter()
+            .any(|part| matches!(part, Part::Queue(queue) if program.sender_of_hooks(*queue).is_some()))
+    };
+    let last = (0..program.brokers.len() as u16).rfind(|broker| !has_hooks(&Part::Broker(*broker)));
+    let (broker, declaration) = match last.and_then(|broker| editable.declaration(Part::Broker(broker))) {
         Some(broker) => {
             let lines = editable.lines(broker);
             let declaration = match broker.children.last() {
@@ -145,31 +148,45 @@ fn queue(editable: &Editable<'_>, key: &ItemKey) -> Option<Target> {
             (broker, declaration)
         }
     };
-    let product = editable
-        .scenario
-        .program
-        .brokers
-        .last()
-        .and_then(|broker| broker.product);
-    let needs_key = product.is_some_and(|product| product.unsupported(Clause::PublishWithoutKey).is_some());
-    let prefix = names::id_prefix(&name);
-    let column = key.new_column.clone();
+    let (needs_key, column) = (
+        last.is_some_and(|broker| needs_key(editable, broker)),
+        key.new_column.clone(),
+    );
     Some(Target {
         part: format!("queue:{broker}.{name}"),
         effects: format!("{broker}.{name}"),
         declaration: vec![declaration],
-        statement: Box::new(move |value| {
-            let key = if needs_key {
-                format!(", key = {value}")
-            } else {
-                String::new()
-            };
-            format!(
-                "publish {name} (id = {prefix} || {}{key}, {column} = {value})",
-                operand(value)
-            )
-        }),
+        statement: Box::new(move |value| publish(&name, needs_key, &column, value)),
     })
+}
+
+/// The statement that sends an item to a queue that is there, or to its topic.
+pub(super) fn publish_to(editable: &Editable<'_>, queue: u16, key: &ItemKey, value: &str) -> String {
+    let program = &editable.scenario.program;
+    let schema = &program.queues[usize::from(queue)];
+    let name = program
+        .topics_of(queue)
+        .next()
+        .map_or(&schema.name, |topic| &topic.name);
+    publish(name, needs_key(editable, schema.broker), &key.new_column, value)
+}
+
+fn publish(queue: &str, needs_key: bool, column: &str, value: &str) -> String {
+    let key = if needs_key {
+        format!(", key = {value}")
+    } else {
+        String::new()
+    };
+    format!(
+        "publish {queue} (id = {} || {}{key}, {column} = {value})",
+        names::id_prefix(queue),
+        operand(value)
+    )
+}
+
+fn needs_key(editable: &Editable<'_>, broker: u16) -> bool {
+    let product = editable.scenario.program.brokers[usize::from(broker)].product;
+    product.is_some_and(|product| product.unsupported(Clause::PublishWithoutKey).is_some())
 }
 
 /// An expression in parentheses, unless it is one word or field.

@@ -5,7 +5,9 @@
 
 use crate::base::translated::Translated;
 use crate::change::bound::{NumberKind, all_numbers};
-use crate::language::outline::{Block, Outline, Words};
+use crate::change::edits::reading::editable::Editable;
+use crate::language::outline::{Block, Words};
+use crate::model::program::part::Part;
 use crate::model::program::{FaultKind, Scenario};
 
 /// Limit of numbers that are varied. The most relevant ones are taken.
@@ -29,7 +31,7 @@ pub(crate) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
     // The user cannot configure how long work takes.
     let is_set = |kind| !matches!(kind, NumberKind::Takes | NumberKind::Sleep | NumberKind::Circumstance);
     // Nor can the user decide when inputs come.
-    let outline = Outline::new(text);
+    let outline = Editable::new(text, scenario);
     let triggers = outline.declared("service").flat_map(|service| &service.children);
     let (inputs, handlers): (Vec<_>, Vec<_>) = triggers
         .filter(|own| own.is("at") || own.is("handle"))
@@ -47,11 +49,17 @@ pub(crate) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
             own.line == line && (own.words.has("insert into") || !own.words.has("now") && !own.words.has("within"))
         }),
     };
+    // Nor how a provider sends its web hooks.
+    let hooks = scenario.program.outsides.iter().filter_map(|party| party.callback);
+    let hooks = hooks.filter_map(|hook| outline.declaration(Part::Queue(hook.queue)));
+    let of_provider = Vec::from_iter(hooks.chain(outline.declared("outside")).map(|block| block.line));
     let mut faults = scenario.faults.iter().map(|line| line.fault.kind());
     let has_loss = faults.any(|kind| matches!(kind, FaultKind::LoseRequest | FaultKind::LoseReply));
     for number in numbers
         .iter()
-        .filter(|number| is_set(number.kind) && !is_input(number.kind, number.line))
+        .filter(|number| {
+            is_set(number.kind) && !is_input(number.kind, number.line) && !of_provider.contains(&number.line)
+        })
         .take(NUMBERS_MAX)
     {
         // Rarer polls and fewer attempts only make a failure less likely, and a shorter lease or memory can end during any work.

@@ -50,7 +50,7 @@ impl<'t> Editable<'t> {
     }
 
     /// Makes a further edit in a changed version of this text. `None` if that does not compile.
-    pub(crate) fn then(&self, text: &str, edit: impl FnOnce(&Editable<'_>) -> Option<String>) -> Option<String> {
+    pub(crate) fn then<T>(&self, text: &str, edit: impl FnOnce(&Editable<'_>) -> Option<T>) -> Option<T> {
         if text == self.text {
             return edit(self);
         }
@@ -130,7 +130,8 @@ impl<'t> Editable<'t> {
         self.declared("service").flat_map(|service| &service.children)
     }
 
-    /// Each `queue` line with the rules that it has, those of its product included.
+    /// Each `queue` line with the rules that it has, those of its product included. The rules of a queue of web hooks are those of
+    /// their sender, so it is left out.
     pub fn queues(&self) -> impl Iterator<Item = (&Block<'t>, &QueueSchema)> {
         let program = &self.scenario.program;
         self.declared("broker").flat_map(move |broker| {
@@ -139,10 +140,11 @@ impl<'t> Editable<'t> {
                 .iter()
                 .filter(|block| block.is("queue") || block.is("topic"));
             queues.filter_map(move |block| {
-                let is_it = |queue: &&QueueSchema| {
+                let is_it = |(_, queue): &(u16, &QueueSchema)| {
                     *queue.name == *block.name() && *program.brokers[usize::from(queue.broker)].name == *broker.name()
                 };
-                Some((block, program.queues.iter().find(is_it)?))
+                let (number, queue) = (0..).zip(&program.queues).find(is_it)?;
+                program.sender_of_hooks(number).is_none().then_some((block, queue))
             })
         })
     }

@@ -1,13 +1,13 @@
 //! The edit that lets a status only move forward. A message that comes late then no longer sets an earlier status.
 
-use crate::base::value::{Name, Value};
+use crate::base::value::Name;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::reading::outbox::outboxes;
+use crate::change::edits::reading::statuses::{column_name, histories, known_statuses, quoted, text_of};
 use crate::change::edits::reading::words::{action, assignments};
 use crate::language::outline::{Block, Splice, Words};
-use crate::model::expression::Expr;
-use crate::model::program::Relation;
+use crate::model::program::{Relation, is_status};
 
 /// An update that sets a column to a text, or a column such as `status` to a variable.
 struct StatusUpdate<'s, 'p> {
@@ -67,9 +67,8 @@ fn status_updates<'s, 'p>(editable: &'s Editable<'p>) -> Vec<StatusUpdate<'s, 'p
     for (block, step) in steps.filter(|(_, step)| step.is_usual) {
         for (table, column, value) in step.assignments() {
             let status = text_of(value);
-            let is_status = column_name(editable, (table, column))
-                .is_some_and(|name| name.ends_with("status") || name.ends_with("state"));
-            if status.is_some() || is_status && step.parameter(value).is_some() {
+            let is_named_so = column_name(editable, (table, column)).is_some_and(|name| is_status(name));
+            if status.is_some() || is_named_so && step.parameter(value).is_some() {
                 updates.push(StatusUpdate {
                     block,
                     step,
@@ -80,55 +79,6 @@ fn status_updates<'s, 'p>(editable: &'s Editable<'p>) -> Vec<StatusUpdate<'s, 'p
         }
     }
     updates
-}
-
-/// For each row, the statuses that it has in the run without faults, in their order.
-fn histories<'e>(editable: &'e Editable<'_>, (table, column): (Relation, u16)) -> Vec<Vec<&'e Name>> {
-    let Some(name) = column_name(editable, (table, column)) else {
-        return Vec::new();
-    };
-    let mut rows: Vec<(u64, Vec<&Name>)> = Vec::new();
-    for fact in editable.end().facts(table).iter() {
-        let Some(Value::Text(status)) = fact.row.get(name) else {
-            continue;
-        };
-        match rows.iter_mut().find(|(row, _)| *row == fact.identity) {
-            Some((_, history)) => history.push(status),
-            None => rows.push((fact.identity, vec![status])),
-        }
-    }
-    rows.into_iter().map(|(_, history)| history).collect()
-}
-
-/// Those of the run, and those that any step sets, also after an error.
-fn known_statuses<'e>(editable: &'e Editable<'_>, place: (Relation, u16)) -> Vec<&'e Name> {
-    let assignments = editable
-        .facts
-        .iter()
-        .flat_map(|block| &block.steps)
-        .flat_map(StepFacts::assignments);
-    let written = assignments.filter_map(|(table, column, value)| text_of(value).filter(|_| (table, column) == place));
-    let mut known = Vec::new();
-    for status in histories(editable, place).into_iter().flatten().chain(written) {
-        known.extend(Some(status).filter(|status| !known.contains(status)));
-    }
-    known
-}
-
-fn text_of(value: &Expr) -> Option<&Name> {
-    match value.written_operand() {
-        Expr::Literal(Value::Text(text)) => Some(text),
-        _ => None,
-    }
-}
-
-fn column_name<'e>(editable: &'e Editable<'_>, (table, column): (Relation, u16)) -> Option<&'e Name> {
-    editable
-        .scenario
-        .program
-        .table_schema(table)?
-        .names
-        .get(usize::from(column))
 }
 
 /// `None` for an update that asks for the status already, or has none to ask for.
@@ -170,10 +120,11 @@ fn earlier_than(status: &Name, known: &[&Name], orders: &[Vec<&Name>]) -> Option
     if later.is_empty() || later.iter().any(|other| follows(status, other)) {
         return None;
     }
-    let earlier = Vec::from_iter(others.into_iter().filter(|other| *other != status).map(quoted));
+    let earlier = Vec::from_iter(
+        others
+            .into_iter()
+            .filter(|other| *other != status)
+            .map(|other| quoted(other)),
+    );
     (!earlier.is_empty()).then(|| earlier.join(", "))
-}
-
-fn quoted(status: &Name) -> String {
-    format!("'{}'", status.replace('\'', "''"))
 }

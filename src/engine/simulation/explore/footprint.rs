@@ -12,7 +12,7 @@ mod statement;
 
 use super::super::fingerprint::group_of;
 use crate::model::expression::{Expr, Function};
-use crate::model::program::{Destination, Instruction, Program, Relation, Request, Service, TriggerKind};
+use crate::model::program::{Destination, Instruction, Outside, Program, Relation, Request, Service, TriggerKind};
 use crate::model::sql::Statement;
 use statement::needs_whole_database;
 
@@ -139,9 +139,14 @@ impl Footprints {
             let facts = queues.fold(0, |all, (queue, _)| all | facts(Relation::Queue(queue)));
             Footprint::writing(bits.next() | facts)
         };
-        let brokers = (0..program.brokers.len() as u16).map(of_broker).collect();
-        let of_outside = |outside| Footprint::writing(bits.next() | facts(Relation::Outside(outside)));
-        let outsides = (0..program.outsides.len() as u16).map(of_outside).collect();
+        let brokers = Vec::from_iter((0..program.brokers.len() as u16).map(of_broker));
+        let of_outside = |(outside, party): (u16, &Outside)| {
+            let of_hooks = party.callback.map_or(NOTHING, |callback| {
+                brokers[usize::from(program.queues[usize::from(callback.queue)].broker)]
+            });
+            Footprint::writing(bits.next() | facts(Relation::Outside(outside))).union(of_hooks)
+        };
+        let outsides = (0..).zip(&program.outsides).map(of_outside).collect();
         let mut map = Footprints {
             databases,
             brokers,

@@ -446,11 +446,7 @@ impl Kernel<'_> {
         let Some(task) = self.pending(id, request) else { return };
         let payload = task.request.as_ref().map(|sent| sent.payload.clone());
         match (self.party_of(task), payload) {
-            (Some(Party::Outside(outside)), Some(Payload::Row(row))) => {
-                let (stamp, index) = (self.stamp(), usize::from(outside));
-                let answer = self.world.outsides[index].call(&self.program.outsides[index], &row, stamp);
-                self.effect(id, answer, None);
-            }
+            (Some(Party::Outside(outside)), Some(Payload::Row(row))) => self.carry_out(id, outside, &row),
             (_, Some(Payload::Buffered(number))) => self.buffered(id, number),
             (_, Some(Payload::Queued(number))) => self.queued_result(id, number),
             (_, Some(Payload::Confirm(number))) => self.confirmed(id, number),

@@ -1,8 +1,10 @@
 //! The arrows between the lines of cards. Each points the way that the work takes.
 
-use super::lines::{Card, CardLine, LineId, find};
-use crate::export::picture::wires::{Wire, WireTarget};
-use crate::model::program::{Destination, Program, Relation, Request, Service, TriggerKind};
+use super::lines::{Card, CardLine, LineId, find, of_input};
+use crate::export::picture::wires::{Wire, WireTarget, source, targets};
+use crate::model::program::inputs::ServiceInput;
+use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{Destination, Program, Relation, Request, TriggerKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArrowKind {
@@ -10,7 +12,9 @@ pub enum ArrowKind {
     Request,
     /// From a queue or table to the service that gets its work there.
     Delivery,
-    /// From a topic to a queue that stands in another topic.
+    /// A delivery to a service that stands before its queue. It has no wire: the queue names its reader.
+    Answer,
+    /// From a topic to a queue that stands in another topic, or from an outside party to the queue of its web hooks.
     Copy,
     DeadLetter,
 }
@@ -31,18 +35,18 @@ pub fn all(program: &Program, wires: &[Wire], cards: &[Card]) -> Vec<Arrow> {
         cards,
         arrows: Vec::new(),
     };
-    for (number, service) in (0..).zip(&program.services) {
-        finder.add_publishes_to_topics(number, service);
-    }
-    for (index, wire) in wires.iter().enumerate() {
-        if wire.is_inward {
-            finder.add_deliveries(index, wire);
+    for service in 0..program.services.len() as u16 {
+        for (number, input) in ServiceInput::all(program, service).iter().enumerate() {
+            let line = of_input(cards, service, number);
+            for block in &input.blocks {
+                finder.add_delivery(*block, line);
+                block
+                    .steps(program)
+                    .for_each(|(.., request)| finder.add_request(service, request, line));
+            }
         }
-        if wire.is_outward {
-            finder.add_request(index, wire);
-        }
     }
-    finder.add_ways_within_brokers();
+    finder.add_ways_without_service();
     finder.arrows
 }
 
@@ -77,64 +81,57 @@ impl ArrowFinder<'_> {
         )
     }
 
-    fn add_publishes_to_topics(&mut self, number: u16, service: &Service) {
-        for (_, _, request) in service.requests() {
-            let Some(Destination::Topic(topic)) = destination(request) else {
-                continue;
-            };
-            let queues = &self.program.topics[usize::from(topic)].queues;
-            let is_of_topic = |index: &usize| match self.wires[*index].target {
-                WireTarget::Relation(Relation::Queue(queue)) => {
-                    self.wires[*index].service == number && queues.contains(&queue)
-                }
-                _ => false,
-            };
-            let wires = (0..self.wires.len()).filter(is_of_topic).collect();
-            let ends = (self.line_of(WireTarget::Service(number)), self.line_of_topic(topic));
-            self.add(ArrowKind::Request, ends, wires);
-        }
+    /// The indices of the wires between a service and these targets.
+    fn wires_to(&self, service: u16, targets: &[WireTarget]) -> Vec<usize> {
+        let leads_there =
+            |index: &usize| self.wires[*index].service == service && targets.contains(&self.wires[*index].target);
+        (0..self.wires.len()).filter(leads_there).collect()
     }
 
-    /// A wire to a queue needs no arrow of its own if the service reaches the queue only through a topic.
-    fn add_request(&mut self, index: usize, wire: &Wire) {
-        if let WireTarget::Relation(Relation::Queue(queue)) = wire.target {
-            let mut requests = self.program.services[usize::from(wire.service)].requests();
-            if !requests.any(|(_, _, request)| destination(request) == Some(Destination::Queue(queue))) {
-                return;
+    fn add_request(&mut self, service: u16, request: &Request, line: Option<LineId>) {
+        let targets = targets(self.program, request);
+        if let Request::Publish {
+            destination: Destination::Topic(topic),
+            ..
+        } = *request
+        {
+            return self.add(
+                ArrowKind::Request,
+                (line, self.line_of_topic(topic)),
+                self.wires_to(service, &targets),
+            );
+        }
+        for target in targets {
+            let wires = self.wires_to(service, &[target]);
+            if wires.iter().any(|wire| self.wires[*wire].is_outward) {
+                self.add(ArrowKind::Request, (line, self.line_of(target)), wires);
             }
         }
-        let service = self.line_of(WireTarget::Service(wire.service));
-        self.add(ArrowKind::Request, (service, self.line_of(wire.target)), vec![index]);
     }
 
-    fn add_deliveries(&mut self, index: usize, wire: &Wire) {
-        let service = self.line_of(WireTarget::Service(wire.service));
-        let mut sources = self.lines_of_groups(wire);
-        if sources.is_empty() {
-            sources.extend(self.line_of(wire.target));
-        }
-        for source in sources {
-            self.add(ArrowKind::Delivery, (Some(source), service), vec![index]);
-        }
+    fn add_delivery(&mut self, block: TriggerBlock, line: Option<LineId>) {
+        let Some(source) = source(self.program, block).map(WireTarget::Relation) else {
+            return;
+        };
+        let from = self.line_of_group(block).or_else(|| self.line_of(source));
+        self.add(
+            ArrowKind::Delivery,
+            (from, line),
+            self.wires_to(block.service, &[source]),
+        );
     }
 
-    /// The lines of the consumer groups in which a service reads a log.
-    fn lines_of_groups(&self, wire: &Wire) -> Vec<LineId> {
-        let mut lines = Vec::new();
-        for trigger in &self.program.services[usize::from(wire.service)].triggers {
-            if let TriggerKind::Receive { queue, group, .. } = trigger.kind
-                && let Some(group) = group
-                && wire.target == WireTarget::Relation(Relation::Queue(queue))
-            {
-                let name = &self.program.queues[usize::from(queue)].groups[usize::from(group)];
-                let wanted = CardLine::Group(queue, name.to_string());
-                lines.extend(find(self.cards, &|line| *line == wanted));
-            }
-        }
-        lines
+    /// The line of the consumer group in which a trigger reads a log.
+    fn line_of_group(&self, block: TriggerBlock) -> Option<LineId> {
+        let TriggerKind::Receive { queue, group, .. } = *block.kind(self.program) else {
+            return None;
+        };
+        let name = &self.program.queues[usize::from(queue)].groups[usize::from(group?)];
+        let wanted = CardLine::Group(queue, name.to_string());
+        find(self.cards, &|line| *line == wanted)
     }
 
-    fn add_ways_within_brokers(&mut self) {
+    fn add_ways_without_service(&mut self) {
         let program = self.program;
         for (number, topic) in (0..).zip(&program.topics) {
             for queue in &topic.queues {
@@ -147,14 +144,13 @@ impl ArrowFinder<'_> {
                 let ends = (self.line_of_queue(source), self.line_of_queue(queue));
                 self.add(ArrowKind::DeadLetter, ends, Vec::new());
             }
+            if let Some(party) = program.sender_of_hooks(queue) {
+                let ends = (
+                    self.line_of(WireTarget::Relation(Relation::Outside(party))),
+                    self.line_of_queue(queue),
+                );
+                self.add(ArrowKind::Copy, ends, Vec::new());
+            }
         }
-    }
-}
-
-fn destination(request: &Request) -> Option<Destination> {
-    match *request {
-        Request::Publish { destination, .. } => Some(destination),
-        Request::Redrive { to, .. } => Some(Destination::Queue(to)),
-        _ => None,
     }
 }

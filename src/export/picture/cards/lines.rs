@@ -13,6 +13,8 @@ pub struct Card {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CardLine {
     Service(u16),
+    /// One of the inputs of the service above it.
+    Input(InputLine),
     /// A table in its database, or a queue in its topic.
     Member(Relation),
     /// A queue or outside party that is a card of its own.
@@ -23,6 +25,15 @@ pub enum CardLine {
     Topic(u16, String),
     /// A consumer group: the number of its log, and its name.
     Group(u16, String),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InputLine {
+    pub service: u16,
+    /// Its number among the inputs of its service.
+    pub input: usize,
+    pub name: String,
+    pub queue: Option<u16>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,10 +66,19 @@ impl CardLine {
     /// The service or relation that it shows.
     pub fn target(&self) -> Option<WireTarget> {
         match self {
-            CardLine::Service(service) => Some(WireTarget::Service(*service)),
+            CardLine::Service(service) | CardLine::Input(InputLine { service, .. }) => {
+                Some(WireTarget::Service(*service))
+            }
             _ => self.relation().map(WireTarget::Relation),
         }
     }
+}
+
+/// The line of an input or, if it has none, that of its service.
+pub fn of_input(cards: &[Card], service: u16, input: usize) -> Option<LineId> {
+    let is_input =
+        |line: &CardLine| matches!(line, CardLine::Input(own) if (own.service, own.input) == (service, input));
+    find(cards, &is_input).or_else(|| find(cards, &|line| *line == CardLine::Service(service)))
 }
 
 pub fn find(cards: &[Card], is_wanted: &dyn Fn(&CardLine) -> bool) -> Option<LineId> {

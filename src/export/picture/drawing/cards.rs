@@ -9,9 +9,9 @@ use super::pen::{Anchor, Pen, TextStyle};
 use super::wires::Travel;
 use crate::base::texts::Language;
 use crate::base::xml::escaped;
-use crate::export::picture::cards::{Card, CardLine};
+use crate::export::picture::cards::{CardLine, LineId};
 use crate::export::picture::layout::cards::sizes::{ICON, INDENT, INSET};
-use crate::export::picture::layout::{Frame, Layout, PlacedNode};
+use crate::export::picture::layout::{Frame, Layout};
 use crate::export::picture::scene::Scene;
 use crate::export::picture::wiring::Wiring;
 use crate::export::text_width::{bold, plain};
@@ -21,8 +21,8 @@ use relations::RelationDrawing;
 pub fn draw(pen: &mut Pen, picture: (&Wiring, &Layout, &Scene), travel: Option<Travel<'_>>, language: Language) {
     let (wiring, layout, scene) = picture;
     let cards = || wiring.flow.cards.iter().zip(&layout.nodes);
-    for (card, placed) in cards() {
-        draw_card(pen, (card, placed), picture, language);
+    for index in 0..wiring.flow.cards.len() {
+        draw_card(pen, index, picture, language);
     }
     arrows::draw(pen, picture);
     for (card, placed) in cards() {
@@ -38,12 +38,9 @@ pub fn draw(pen: &mut Pen, picture: (&Wiring, &Layout, &Scene), travel: Option<T
     }
 }
 
-fn draw_card(
-    pen: &mut Pen,
-    (card, placed): (&Card, &PlacedNode),
-    (wiring, layout, scene): (&Wiring, &Layout, &Scene),
-    language: Language,
-) {
+fn draw_card(pen: &mut Pen, index: usize, (wiring, layout, scene): (&Wiring, &Layout, &Scene), language: Language) {
+    let (card, placed) = (&wiring.flow.cards[index], &layout.nodes[index]);
+    let label_of = |line: usize| wiring.answer_label(LineId { card: index, line });
     let (radius, fill) = match card.owner {
         Party::Database(_) | Party::Service(_) => (9, "together"),
         Party::Broker(_) => (12, "surface"),
@@ -55,20 +52,33 @@ fn draw_card(
     pen.rect(placed.frame, radius, fill, Some(("line-strong", 1.0, is_down)));
 
     let lines = || card.lines.iter().zip(placed.parts.iter().copied());
-    for (line, frame) in lines() {
+    for (number, (line, frame)) in lines().enumerate() {
         let name = name_of(line, wiring);
         match line {
-            CardLine::Service(service) => services::draw(pen, *service, frame, (wiring, scene), language),
-            CardLine::Database(_) | CardLine::Topic(..) => draw_head(pen, card.owner, name, frame, wiring),
+            CardLine::Service(service) => {
+                let inputs = lines()
+                    .skip(number + 1)
+                    .take_while(|(line, _)| matches!(line, CardLine::Input(_)));
+                let bottom = inputs.last().map_or(frame.bottom(), |(_, last)| last.bottom() + 2);
+                services::draw(pen, *service, (frame, bottom), (wiring, scene), language);
+            }
+            CardLine::Input(input) => services::draw_input(pen, input, frame, wiring),
+            CardLine::Database(_) | CardLine::Topic(..) => draw_head(pen, index, name, frame, wiring),
             CardLine::Store(relation) => {
                 let room = layout.rooms[relation];
-                let (_, more) = scene.stores[relation].folded(room.rows);
-                let width = frame.width - if more > 0 { room.count_width } else { 0 };
-                draw_head(pen, card.owner, name, Frame { width, ..frame }, wiring);
+                let (rows, more) = scene.stores[relation].folded(room.rows);
+                let is_taken = room.is_one_line && !rows.is_empty() || !label_of(number).is_empty();
+                // A message or a label takes the place of the product.
+                let width = match is_taken {
+                    true => ICON + bold(name) + INSET,
+                    false => frame.width - if more > 0 { room.count_width } else { 0 },
+                };
+                draw_head(pen, index, name, Frame { width, ..frame }, wiring);
             }
             CardLine::Group(..) => {
                 pen.stroke(&format!("M{} {}h{}", frame.x, frame.y, frame.width), "line", 1.0, false);
                 relations::draw_name(pen, name, frame, "text");
+                relations::draw_label(pen, &label_of(number), frame);
             }
             CardLine::Member(_) => {}
         }
@@ -78,11 +88,12 @@ fn draw_card(
     if let Some((_, frame)) = folded.first() {
         relations::draw_name(pen, &format!("+{}", folded.len()), *frame, "muted");
     }
-    for (line, frame) in lines().filter(|(line, _)| !layout.is_folded(line)) {
+    for (number, (line, frame)) in lines().enumerate().filter(|(_, (line, _))| !layout.is_folded(line)) {
         if let Some(relation) = line.relation() {
             let drawing = RelationDrawing {
                 relation,
                 name: wiring.name_of(relation),
+                label: &label_of(number),
                 has_head: matches!(line, CardLine::Store(_)),
                 room: layout.rooms[&relation],
                 frame,
@@ -97,15 +108,20 @@ fn name_of<'a>(line: &'a CardLine, wiring: &'a Wiring) -> &'a str {
     match line {
         CardLine::Service(service) => &wiring.node(Party::Service(*service)).name,
         CardLine::Member(relation) | CardLine::Store(relation) => wiring.name_of(*relation),
+        CardLine::Input(input) => &input.name,
         CardLine::Database(name) | CardLine::Topic(_, name) | CardLine::Group(_, name) => name,
     }
 }
 
-/// The icon and the name of a card and, if there is room, the product of its broker.
-fn draw_head(pen: &mut Pen, owner: Party, name: &str, frame: Frame, wiring: &Wiring) {
+/// The number or icon of a card, its name and, if there is room, the product of its broker.
+fn draw_head(pen: &mut Pen, card: usize, name: &str, frame: Frame, wiring: &Wiring) {
+    let owner = wiring.flow.cards[card].owner;
     let (x, y) = (frame.x + ICON, frame.y + 14);
     let room = frame.right() - INSET - x;
-    icon(pen, owner, (frame.x + 4, frame.y + 3));
+    match wiring.flow.number_of(card) {
+        Some(number) => pen.number((frame.x + 10, frame.y + 10), number),
+        None => icon(pen, owner, (frame.x + 4, frame.y + 3)),
+    }
     pen.text((x, y), Anchor::Start, TextStyle::Bold, "text", name, room);
 
     let rest = room - bold(name) - INDENT - INSET;

@@ -99,6 +99,21 @@ impl Pen {
         self.svg.circle((x, y), 5, "none", &left);
     }
 
+    /// The number of a message, in a disc around this place.
+    pub fn number(&mut self, (x, y): (i32, i32), number: usize) {
+        self.open("picture-number", &[], "");
+        self.svg.circle((x, y), 8, &self.palette.colour("muted"), "");
+        self.text(
+            (x, y + 4),
+            Anchor::Middle,
+            TextStyle::Bold,
+            "surface",
+            &number.to_string(),
+            14,
+        );
+        self.close();
+    }
+
     /// `y` is the base line. A text that is wider than `room` is set narrower, never cut.
     pub fn text(&mut self, at: (i32, i32), anchor: Anchor, kind: TextStyle, colour: &str, text: &str, room: i32) {
         let font = Font {

@@ -1,6 +1,6 @@
 //! Places the cards of a flow. All cards of a column have its width, so that no arrow between two columns meets a box.
 //!
-//! Each table is one line at first, which gives the least height. If all rows fit, all are drawn. Else the spare height of a column goes
+//! Each table and each empty queue is one line at first, which gives the least height. If all rows fit, all are drawn. Else the spare height of a column goes
 //! first to rows that make a picture narrower which is too wide, and then to those of harmed tables. No text is ever left without room.
 
 mod arrows;
@@ -105,7 +105,7 @@ fn narrowed<'a>(
     let (mut narrowest, mut tried) = (sizes.clone(), sizes);
     loop {
         let lines = relations.iter().filter(|relation| tried.rooms[*relation].is_one_line);
-        let widest = lines.max_by_key(|relation| tried.of_member(**relation).least_width);
+        let widest = lines.max_by_key(|relation| tried.of_relation(**relation).least_width);
         if !widest.is_some_and(|widest| tried.add_row(*widest, fits)) {
             return narrowest;
         }

@@ -37,6 +37,8 @@ pub struct RelationRoom {
     pub has_state: bool,
     /// A step of the run reads or writes one of its entries.
     pub is_used: bool,
+    /// It is a queue that a service reads, and has no message at the end of the run.
+    pub ends_empty: bool,
     /// A promise counts its entries.
     pub has_effects: bool,
     pub has_wrong_total: bool,
@@ -98,6 +100,7 @@ impl RelationRoom {
         self.notes = self.notes.max(other.notes);
         self.breaches = self.breaches.max(other.breaches);
         self.is_used |= other.is_used;
+        self.ends_empty &= other.ends_empty;
         self.has_wrong_total |= other.has_wrong_total;
         self.has_wrong_entry |= other.has_wrong_entry;
         self.count_width = self.count_width.max(other.count_width);
@@ -130,11 +133,12 @@ impl RelationMeasure<'_, '_> {
             .filter_map(|hop| Some((hop.entry.identity, journeys.row(hop.entry, Some(hop.event))?)));
 
         let has_state = journeys.has_state(relation);
-        let widths = &mut self.room.widths;
+        let (widths, mut widest_value) = (&mut self.room.widths, 0);
         for (identity, row) in initial.chain(written) {
             let entry = Entry { relation, identity };
             let key = &journeys.spelled_entry(entry, language);
             let value = plain(&journeys.detail(entry, row, language));
+            widest_value = widest_value.max(value);
             widths.whole = widths.whole.max(line_width(key, value));
             widths.fit_row(line_width(key, 0), if has_state { value } else { 0 });
             self.key_width = self.key_width.max(line_width(key, 0));
@@ -146,6 +150,9 @@ impl RelationMeasure<'_, '_> {
         }
         widths.fit_row(self.key_width, 0);
         widths.least_row = self.key_width;
+        if has_state && run.trace.program.status_column(relation).is_some() {
+            widths.fit_mark(self.key_width - 2 * LINE_PADDING, widest_value);
+        }
         self.room.is_used = journeys.hops().iter().any(|hop| hop.entry.relation == relation);
         self.room.has_state = has_state || matches!(relation, Relation::Queue(_));
     }
@@ -160,7 +167,9 @@ impl RelationMeasure<'_, '_> {
             Relation::Queue(_) => self.most_messages(),
             _ => self.entries.iter().filter(is_followed).count(),
         };
-        let can_get_rows = self.wires().any(|wire| wire.is_outward);
+        let gets_hooks =
+            matches!(relation, Relation::Queue(queue) if run.trace.program.sender_of_hooks(queue).is_some());
+        let can_get_rows = gets_hooks || self.wires().any(|wire| wire.is_outward);
         self.room.rows = at_once.max(usize::from(can_get_rows)).min(ROWS_MAX);
         self.room.filled_rows = self.room.rows;
     }
@@ -230,6 +239,7 @@ impl RelationMeasure<'_, '_> {
     fn queue(&mut self, queue: u16) {
         let (program, language) = (&self.run.trace.program, self.run.language);
         let receivers = self.receivers();
+        self.room.ends_empty = !receivers.is_empty() && self.run.trace.last.queue(queue).present().next().is_none();
         let state = match program.sources_of_dead_letters(queue).next() {
             Some(_) => texts::message_dead(language).to_owned(),
             None if receivers.is_empty() => texts::queue_copy(language, &2),

@@ -131,6 +131,7 @@ fn stamp(event: EventId) -> Stamp {
 
 pub fn scenario(promises: Vec<PromiseKind>) -> Scenario {
     let line = |(number, kind)| Promise {
+        condition: "".into(),
         line: 50 + number,
         kind,
         unless: Vec::new(),
@@ -178,6 +179,7 @@ fn program() -> Program {
         ],
         topics: Vec::new(),
         outsides: vec![Outside {
+            callback: None,
             record: table("bank", &["order_id", "amount"]),
             takes: 0,
         }],

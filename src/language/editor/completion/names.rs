@@ -161,6 +161,7 @@ pub fn fitting(place: &CursorPlace<'_>, names: &KnownNames, after: &str) -> Vec<
         "promise" => in_promise(place, names, after),
         "broker" if previous == "like" => product::all().iter().map(|product| product.name.into()).collect(),
         "broker" => names.queues(None),
+        "outside" if previous == "back" => names.queues(None),
         "service" if place.statement.first().is_some_and(|first| first.is_word("service")) => names.databases(),
         "service" => in_service(place, names, name, &previous, after),
         "database" => in_sql(place, names, &previous, after),

@@ -7,7 +7,9 @@ mod uuids;
 use super::{Assignment, Decision, Holder, Transfer, ValueFlow};
 use crate::base::value::{Name, Value};
 use crate::model::expression::{Aggregate, Expr, Function, Operator};
-use crate::model::program::{AssignTarget, FollowStart, Instruction, Program, Relation, Request, TriggerKind};
+use crate::model::program::{
+    AssignTarget, Callback, FollowStart, Instruction, Program, Relation, Request, TriggerKind,
+};
 use crate::model::sql::{self, Insert, Items, Join, RowSource, Select, Statement};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -255,6 +257,7 @@ impl<'p> Reader<'p> {
                 for (column, value) in self.columns(Relation::Outside(*outside)).into_iter().zip(fields) {
                     self.assign(column, value);
                 }
+                self.web_hook(*outside);
             }
             Request::CallService {
                 service,
@@ -274,6 +277,22 @@ impl<'p> Reader<'p> {
             _ => {}
         }
         Vec::new()
+    }
+
+    fn web_hook(&mut self, outside: u16) {
+        let party = &self.program.outsides[usize::from(outside)];
+        if party.callback.is_none() {
+            return;
+        }
+        let fields = party.record.names.iter().map(Callback::field_of);
+        let columns = self.columns(Relation::Outside(outside)).into_iter().zip(fields);
+        for (source, field) in columns.chain([(Holder::Generator, "id".into())]) {
+            let assignment = Assignment::new(vec![source], self.field(&field), Transfer::Copy);
+            self.flow.assignments.push(Assignment {
+                is_stored: true,
+                ..assignment
+            });
+        }
     }
 
     fn statement(&mut self, statement: &Statement) -> Vec<Holder> {

@@ -15,6 +15,16 @@ pub(crate) enum Obstacle {
 }
 
 impl Obstacle {
+    /// Names the part that a promise is about. A promised value is about all of the system, which its first service stands for.
+    pub(super) fn of_promise(program: &Program, promise: &Promise, removed: &[Part]) -> Obstacle {
+        let effect = promise.relations().last().map(|effect| Part::of_relation(*effect));
+        let mut parts = effect.into_iter().chain(Part::all(program));
+        let remaining = parts.find(|part| !removed.contains(part));
+        remaining.map_or(Obstacle::LastService, |part| {
+            Obstacle::NeededBy(part.name(program).to_owned())
+        })
+    }
+
     pub(super) fn in_line(self, line: u32) -> Obstacle {
         match self {
             Obstacle::NeededBy(name) => Obstacle::NeededInLine(name, line),
@@ -50,6 +60,10 @@ impl<'p> Extent<'p> {
         };
         if let Part::Service(service) = part {
             extent.add_all_of_service(service)?;
+        }
+        if let Part::Outside(party) = part {
+            let hooks = extent.program.outsides[usize::from(party)].callback;
+            extent.parts.extend(hooks.map(|hooks| Part::Queue(hooks.queue)));
         }
         extent.add_dead_letter_queues();
         for relation in extent.parts.iter().filter_map(|part| part.relation()) {
@@ -113,12 +127,8 @@ impl<'p> Extent<'p> {
         self.program.topics.iter().filter(loses_queue)
     }
 
-    /// Names the part that a promise is about. A promised value is about all of the system, which its first service stands for.
     pub fn needed_for(&self, promise: &Promise) -> Obstacle {
-        let effect = promise.relations().last().map(|effect| Part::of_relation(*effect));
-        let mut parts = effect.into_iter().chain(Part::all(self.program));
-        let remaining = parts.find(|part| !self.parts.contains(part));
-        remaining.map_or(Obstacle::LastService, |part| self.needed_by(part))
+        Obstacle::of_promise(self.program, promise, &self.parts)
     }
 
     fn needed_by(&self, part: Part) -> Obstacle {

@@ -30,13 +30,17 @@ pub(super) fn following(text: &str, scenario: &Scenario, renamed: Named, old: &s
     (changed != text).then_some(changed)
 }
 
+/// True for a text in a line about the consumer of an inbox, or the target of an outbox row.
+pub(super) fn is_label(line: &Block<'_>, word: &Word<'_>) -> bool {
+    word.kind == WordKind::Text && (line.words.has(CONSUMER) || line.words.has(TARGET))
+}
+
 /// A label is the name, or has it beside a dot: `'Shop.packed'`, `'Billing.request'`.
 fn with_labels(text: &str, old: &str, new: &str) -> String {
     let changed = with_words(text, &|line, word| {
-        let is_label = word.kind == WordKind::Text && (line.words.has(CONSUMER) || line.words.has(TARGET));
         let parts = format!(".{}.", word.text.trim_matches('\''));
         let renamed = parts.replace(&format!(".{old}."), &format!(".{new}."));
-        (is_label && renamed != parts).then(|| format!("'{}'", &renamed[1..renamed.len() - 1]))
+        (is_label(line, word) && renamed != parts).then(|| format!("'{}'", &renamed[1..renamed.len() - 1]))
     });
     if changed == text {
         return changed;
@@ -96,7 +100,7 @@ fn is_column_of_inbox(line: &Block<'_>, word: &Word<'_>) -> bool {
 }
 
 /// Replaces words, also in the lines that switches have set aside. `replacement` gets each word with its line.
-fn with_words(text: &str, replacement: &dyn Fn(&Block<'_>, &Word<'_>) -> Option<String>) -> String {
+pub(super) fn with_words(text: &str, replacement: &dyn Fn(&Block<'_>, &Word<'_>) -> Option<String>) -> String {
     let replace = |text: &str| {
         let outline = Outline::new(text);
         let mut splices = Vec::new();

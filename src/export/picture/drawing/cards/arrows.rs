@@ -1,6 +1,6 @@
 //! Draws the arrows between cards, and the thing that travels along one.
 
-use crate::export::picture::cards::ArrowKind;
+use crate::export::picture::cards::{ArrowKind, CardLine};
 use crate::export::picture::drawing::pen::Pen;
 use crate::export::picture::drawing::wires::{Travel, missed_way, traveller, used_way};
 use crate::export::picture::layout::{Layout, arrowhead, path};
@@ -15,7 +15,7 @@ pub fn draw(pen: &mut Pen, (wiring, layout, scene): (&Wiring, &Layout, &Scene)) 
     for (index, (arrow, points)) in wiring.flow.arrows.iter().zip(&layout.arrows).enumerate() {
         if arrow.kind == ArrowKind::Request && arrow.wires.iter().any(|wire| scene.missed.contains(wire)) {
             missed.push(points);
-        } else if used.is_none_or(|(used, _)| used != index) {
+        } else if arrow.kind != ArrowKind::Answer && used.is_none_or(|(used, _)| used != index) {
             let is_dashed = arrow.kind == ArrowKind::DeadLetter;
             pen.stroke(&path(points, false), "line-strong", 1.25, is_dashed);
             pen.fill(&arrowhead(points, false), "line-strong");
@@ -44,6 +44,15 @@ fn arrow_of(wiring: &Wiring, motion: &Motion) -> Option<(usize, bool)> {
     })?;
     let arrows = wiring.flow.arrows.iter().enumerate();
     let of_wire = arrows.filter(|(_, arrow)| arrow.wires.contains(&wire));
-    let ways = of_wire.map(|(index, arrow)| (index, (arrow.kind == ArrowKind::Delivery) != motion.is_inward));
-    ways.min_by_key(|(_, is_backwards)| *is_backwards)
+    let ways = of_wire.map(|(index, arrow)| {
+        (
+            index,
+            matches!(arrow.kind, ArrowKind::Delivery | ArrowKind::Answer) != motion.is_inward,
+        )
+    });
+    let is_of_other_input = |index: usize| {
+        let arrow = &wiring.flow.arrows[index];
+        matches!(wiring.flow.line(arrow.from), CardLine::Input(line) if Some(line.input) != motion.input)
+    };
+    ways.min_by_key(|(index, is_backwards)| (*is_backwards, is_of_other_input(*index)))
 }

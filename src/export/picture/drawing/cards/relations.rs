@@ -5,7 +5,7 @@ use crate::base::xml::escaped;
 use crate::export::picture::drawing::boxes::{line, remark};
 use crate::export::picture::drawing::pen::{Anchor, Pen, TextStyle, item_token};
 use crate::export::picture::layout::Frame;
-use crate::export::picture::layout::cards::sizes::{HEAD, INDENT, INSET, NOTE, ROW, TEXT_INSET};
+use crate::export::picture::layout::cards::sizes::{HEAD, ICON, INDENT, INSET, NOTE, ROW, TEXT_INSET};
 use crate::export::picture::room::{RelationRoom, VALUE_GAP};
 use crate::export::picture::scene::{Line, Look, Scene};
 use crate::export::picture::wires::WireTarget;
@@ -16,6 +16,8 @@ use crate::model::program::Relation;
 pub struct RelationDrawing<'a> {
     pub relation: Relation,
     pub name: &'a str,
+    /// "↩ Shop"; mostly empty.
+    pub label: &'a str,
     /// Its name is the head of the card, and is drawn with that.
     pub has_head: bool,
     pub room: RelationRoom,
@@ -41,9 +43,25 @@ impl RelationDrawing<'_> {
 
         let mut y = frame.y + if self.has_head { HEAD } else { ROW };
         let (x, width) = (frame.x + INSET, frame.width - 2 * INSET);
+        let right = at.0 - if more > 0 { count_width } else { 0 };
+        if !self.room.is_one_line || rows.is_empty() {
+            draw_label(
+                pen,
+                self.label,
+                Frame {
+                    width: right + INSET - frame.x,
+                    ..frame
+                },
+            );
+        }
         if self.room.is_one_line {
-            let right = at.0 - if more > 0 { count_width } else { 0 };
-            let left = frame.x + 2 * INDENT + plain(self.name);
+            let left = frame.x
+                + INDENT
+                + if self.has_head {
+                    ICON + bold(self.name)
+                } else {
+                    INDENT + plain(self.name)
+                };
             let place = Frame::new(left, frame.y + 1, right - left, ROW - 2);
             rows.iter().for_each(|row| draw_beside_name(pen, row, self.room, place));
         } else {
@@ -95,6 +113,14 @@ impl RelationDrawing<'_> {
 pub fn draw_name(pen: &mut Pen, name: &str, frame: Frame, colour: &str) {
     let at = (frame.x + INDENT, frame.y + 14);
     pen.text(at, Anchor::Start, TextStyle::Plain, colour, name, frame.width - INDENT);
+}
+
+/// At the right end of a line.
+pub fn draw_label(pen: &mut Pen, label: &str, frame: Frame) {
+    if !label.is_empty() {
+        let at = (frame.right() - INDENT, frame.y + 14);
+        pen.text(at, Anchor::End, TextStyle::Plain, "muted", label, frame.width);
+    }
 }
 
 /// The row is as wide as its texts, and stands at the right end of `place`.

@@ -1,10 +1,10 @@
 //! Draws the line of a service in its card. Its instances share the line.
 
 use crate::base::texts::Language;
-use crate::export::picture::cards::{Card, CardLine};
+use crate::export::picture::cards::{Card, CardLine, InputLine};
 use crate::export::picture::drawing::boxes::{line, remark, tag};
 use crate::export::picture::drawing::pen::{Anchor, Pen, TextStyle};
-use crate::export::picture::layout::cards::sizes::{INDENT, INSET, ROW, SERVICE, TEXT_INSET};
+use crate::export::picture::layout::cards::sizes::{ICON, INDENT, INSET, ROW, SERVICE, TEXT_INSET};
 use crate::export::picture::layout::{Frame, PlacedNode};
 use crate::export::picture::scene::{InstanceState, Line, Remark, Scene};
 use crate::export::picture::wires::WireTarget;
@@ -12,8 +12,14 @@ use crate::export::picture::wiring::Wiring;
 use crate::export::text_width::bold;
 use crate::model::program::Party;
 
-/// The page scrolls to the lines of the classes `acting` and `tagged`.
-pub fn draw(pen: &mut Pen, service: u16, frame: Frame, (wiring, scene): (&Wiring, &Scene), language: Language) {
+/// The page scrolls to the lines of the classes `acting` and `tagged`. The box reaches down to `bottom`, around the lines of the inputs.
+pub fn draw(
+    pen: &mut Pen,
+    service: u16,
+    (frame, bottom): (Frame, i32),
+    (wiring, scene): (&Wiring, &Scene),
+    language: Language,
+) {
     let node = wiring.node(Party::Service(service));
     let Some(state) = scene.foremost(node) else { return };
     let is_tagged = scene.instances_of(node).any(|(_, state)| state.tag.is_some());
@@ -27,7 +33,7 @@ pub fn draw(pen: &mut Pen, service: u16, frame: Frame, (wiring, scene): (&Wiring
         (false, false) => ("", ("edge", 1.0, false)),
     };
     pen.open(class, &[], "");
-    let shape = Frame::new(frame.x, frame.y + 1, frame.width, frame.height - 2);
+    let shape = Frame::new(frame.x, frame.y + 1, frame.width, bottom - frame.y - 2);
     pen.rect(shape, 6, "surface", Some(outline));
 
     let (x, y, name) = (frame.x + INDENT, frame.y + 16, node.name_with_count());
@@ -38,6 +44,24 @@ pub fn draw(pen: &mut Pen, service: u16, frame: Frame, (wiring, scene): (&Wiring
     if frame.height > SERVICE {
         remark(pen, &note(state, language), (x, frame.y + SERVICE + 8), room);
     }
+    pen.close();
+}
+
+pub fn draw_input(pen: &mut Pen, input: &InputLine, frame: Frame, wiring: &Wiring) {
+    pen.open("picture-input", &[], "");
+    let number = input.queue.and_then(|queue| wiring.flow.number_of_queue(queue));
+    if let Some(number) = number {
+        pen.number((frame.x + INDENT + 8, frame.y + 9), number);
+    }
+    let x = frame.x + INDENT + if number.is_some() { ICON - 2 } else { INDENT };
+    pen.text(
+        (x, frame.y + 13),
+        Anchor::Start,
+        TextStyle::Plain,
+        "text",
+        &input.name,
+        frame.right() - x,
+    );
     pen.close();
 }
 
@@ -66,9 +90,9 @@ fn note(state: &InstanceState, language: Language) -> Remark {
 /// A tag stands on the edge of its line that is away from the tables, and names the instance: "#2 crashed".
 pub fn draw_tags(pen: &mut Pen, (card, placed): (&Card, &PlacedNode), wiring: &Wiring, scene: &Scene) {
     let mut is_below_tables = false;
-    for (line, frame) in card.lines.iter().zip(&placed.parts) {
+    for (number, (line, frame)) in card.lines.iter().zip(&placed.parts).enumerate() {
         let CardLine::Service(service) = line else {
-            is_below_tables = true;
+            is_below_tables |= line.relation().is_some();
             continue;
         };
         let node = wiring.node(Party::Service(*service));
@@ -77,7 +101,14 @@ pub fn draw_tags(pen: &mut Pen, (card, placed): (&Card, &PlacedNode), wiring: &W
             continue;
         };
         let text = format!("{}{}", node.number_of(instance), state.tag.unwrap_or_default());
-        let y = if is_below_tables { frame.bottom() + 7 } else { frame.y };
+        let inputs = card.lines[number + 1..]
+            .iter()
+            .take_while(|line| matches!(line, CardLine::Input(_)));
+        let y = if is_below_tables {
+            placed.parts[number + inputs.count()].bottom() + 7
+        } else {
+            frame.y
+        };
         tag(pen, &text, Frame::new(frame.x, y, frame.width - INSET, 0), 4);
     }
 }

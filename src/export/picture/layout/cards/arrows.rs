@@ -1,10 +1,10 @@
 //! The ways of the arrows between cards. An arrow leaves its line on the right, and enters the other on the left.
 //!
 //! An arrow to the next column is a curve. Any other is a *detour*: down between two columns, along below the cards, and up again. No two
-//! detours share a stretch, except at a line that both leave or enter.
+//! detours share a stretch, except at a line that both leave or enter. An answer is drawn only while a message takes it, straight back.
 
 use super::sizes::{HEAD, ROW, SERVICE};
-use crate::export::picture::cards::{Arrow, CardFlow, LineId};
+use crate::export::picture::cards::{Arrow, ArrowKind, CardFlow, LineId};
 use crate::export::picture::layout::PlacedNode;
 use crate::export::picture::layout::routes::RoutePoint;
 
@@ -16,7 +16,7 @@ const ENTERING: i32 = 13;
 const BELOW: i32 = 12;
 
 fn is_detour(flow: &CardFlow, arrow: &Arrow) -> bool {
-    flow.column_of(arrow.from.card) + 1 != flow.column_of(arrow.to.card)
+    arrow.kind != ArrowKind::Answer && flow.column_of(arrow.from.card) + 1 != flow.column_of(arrow.to.card)
 }
 
 fn detours(flow: &CardFlow) -> impl Iterator<Item = &Arrow> {
@@ -53,9 +53,13 @@ pub fn routed(flow: &CardFlow, nodes: &[PlacedNode]) -> Vec<Vec<RoutePoint>> {
     for arrow in &flow.arrows {
         let start = (nodes[arrow.from.card].frame.right(), y_of(nodes, arrow.from));
         let end = (nodes[arrow.to.card].frame.x, y_of(nodes, arrow.to));
-        ways.push(match is_detour(flow, arrow) {
-            true => detour((start, end), nodes, &ways),
-            false => vec![start, end],
+        ways.push(match arrow.kind {
+            ArrowKind::Answer => vec![
+                (nodes[arrow.from.card].frame.x, start.1),
+                (nodes[arrow.to.card].frame.right(), end.1),
+            ],
+            _ if is_detour(flow, arrow) => detour((start, end), nodes, &ways),
+            _ => vec![start, end],
         });
     }
     ways

@@ -1,6 +1,6 @@
 //! The size of a card, and the places of its lines.
 
-use crate::export::picture::cards::{Card, CardLine};
+use crate::export::picture::cards::{Card, CardLine, InputLine, LineId, find};
 use crate::export::picture::layout::{Frame, PlacedNode};
 use crate::export::picture::room::{LINE_PADDING, RelationRoom, Room};
 use crate::export::picture::wiring::Wiring;
@@ -19,6 +19,8 @@ pub const INSET: i32 = 3;
 pub const INDENT: i32 = 6;
 /// Width of the icon in a head, with the space around it.
 pub const ICON: i32 = 22;
+/// Between the last input of a service and a table.
+const BELOW_INPUTS: i32 = 2;
 /// Beside the texts of a row.
 pub const TEXT_INSET: i32 = 4;
 /// Between two services, so that the tag of one leaves the name of the other free.
@@ -47,7 +49,7 @@ pub struct CardSizes<'a> {
 }
 
 impl<'a> CardSizes<'a> {
-    /// Each table and each queue of a topic is one line.
+    /// Each table, each queue of a topic and each queue that ends empty is one line.
     pub fn smallest(wiring: &'a Wiring, room: &'a Room) -> CardSizes<'a> {
         let mut rooms = room.relations.clone();
         for card in &wiring.flow.cards {
@@ -56,7 +58,7 @@ impl<'a> CardSizes<'a> {
                 let Some(relation) = line.relation() else { continue };
                 let drawn = rooms.entry(relation).or_default();
                 drawn.rows = usize::from(!folded.contains(&relation));
-                drawn.is_one_line = matches!(line, CardLine::Member(_));
+                drawn.is_one_line = matches!(line, CardLine::Member(_)) || drawn.ends_empty && drawn.breaches == 0;
                 // A wrong total is told in a note.
                 drawn.notes = usize::from(drawn.has_wrong_total);
             }
@@ -92,11 +94,14 @@ impl<'a> CardSizes<'a> {
         is_added
     }
 
-    pub fn of_card(&self, card: usize) -> CardSize {
-        let card = &self.wiring.flow.cards[card];
+    pub fn of_card(&self, index: usize) -> CardSize {
+        let card = &self.wiring.flow.cards[index];
         let mut size = CardSize::default();
-        for (number, line) in card.lines.iter().enumerate() {
-            let line = self.of_line(card, line);
+        for number in 0..card.lines.len() {
+            let line = self.of_line(LineId {
+                card: index,
+                line: number,
+            });
             size.least_width = size.least_width.max(line.least_width);
             size.ample_width = size.ample_width.max(line.ample_width);
             size.height += space_above(card, number) + line.height;
@@ -113,8 +118,13 @@ impl<'a> CardSizes<'a> {
         let card = &self.wiring.flow.cards[index];
         let last_table = card.lines.iter().rposition(|line| line.relation().is_some());
         let (mut parts, mut fold, mut y) = (Vec::new(), Frame::default(), INSET);
-        for (number, line) in card.lines.iter().enumerate() {
-            let height = self.of_line(card, line).height;
+        for number in 0..card.lines.len() {
+            let height = self
+                .of_line(LineId {
+                    card: index,
+                    line: number,
+                })
+                .height;
             y += space_above(card, number);
             parts.push(Frame::new(INSET, y, width - 2 * INSET, height));
             y += height;
@@ -136,17 +146,35 @@ impl<'a> CardSizes<'a> {
         card.relations().any(|relation| self.rooms[&relation].rows == 0)
     }
 
-    fn of_line(&self, card: &Card, line: &CardLine) -> CardSize {
-        match line {
+    pub fn of_relation(&self, relation: Relation) -> CardSize {
+        let line = find(&self.wiring.flow.cards, &|line| line.relation() == Some(relation));
+        line.map_or_else(CardSize::default, |line| self.of_line(line))
+    }
+
+    fn of_line(&self, id: LineId) -> CardSize {
+        let card = &self.wiring.flow.cards[id.card];
+        let label = match self.wiring.answer_label(id) {
+            label if label.is_empty() => 0,
+            label => 2 * INDENT + plain(&label),
+        };
+        match &card.lines[id.line] {
             CardLine::Service(service) => self.of_service(*service),
-            CardLine::Member(relation) => self.of_member(*relation),
+            CardLine::Input(InputLine { name, .. }) => CardSize::plain(ICON + plain(name) + 2 * INDENT, ROW),
+            CardLine::Member(relation) if self.rooms[relation].rows == 0 => CardSize::default(),
+            CardLine::Member(relation) => {
+                let title = CardSize::plain(2 * INDENT + plain(self.wiring.name_of(*relation)) + INSET, ROW);
+                self.with_contents(title, *relation, label)
+            }
             CardLine::Store(relation) => {
-                let name = self.wiring.name_of(*relation);
-                let head = self.of_head(card, bold(name) + self.rooms[relation].count_width);
-                self.with_rows(head, *relation)
+                let gap = if self.rooms[relation].is_one_line { INDENT } else { 0 };
+                self.with_contents(
+                    self.of_head(card, bold(self.wiring.name_of(*relation)) + gap),
+                    *relation,
+                    label,
+                )
             }
             CardLine::Database(name) | CardLine::Topic(_, name) => self.of_head(card, bold(name)),
-            CardLine::Group(_, name) => CardSize::plain(plain(name) + 2 * INDENT, ROW),
+            CardLine::Group(_, name) => CardSize::plain(plain(name) + 2 * INDENT + label, ROW),
         }
     }
 
@@ -167,21 +195,23 @@ impl<'a> CardSizes<'a> {
         CardSize::plain(width, SERVICE + if room.note > 0 { NOTE } else { 0 })
     }
 
-    pub fn of_member(&self, relation: Relation) -> CardSize {
+    /// `label` is the width of "↩ Shop". In one line, a message takes its place.
+    fn with_contents(&self, title: CardSize, relation: Relation, label: i32) -> CardSize {
         let room = self.rooms[&relation];
-        if room.rows == 0 {
-            return CardSize::default();
-        }
-        let title = 2 * INDENT + plain(self.wiring.name_of(relation)) + room.count_width + INSET;
+        let widened = |width: i32| CardSize {
+            least_width: title.least_width + width,
+            ample_width: title.ample_width + width,
+            ..title
+        };
         if !room.is_one_line {
-            return self.with_rows(CardSize::plain(title, ROW), relation);
+            return self.with_rows(widened(room.count_width + label), relation);
         }
 
         let ample = if room.has_state { room.widths.short } else { 0 };
         CardSize {
-            least_width: title + row_width(room.widths.least_row),
-            ample_width: title + row_width(ample),
-            height: ROW + room.notes as i32 * NOTE,
+            least_width: title.least_width + label.max(room.count_width + row_width(room.widths.least_row)),
+            ample_width: title.least_width + room.count_width + row_width(ample),
+            height: title.height + room.notes as i32 * NOTE,
         }
     }
 
@@ -209,7 +239,8 @@ impl CardSize {
 
 fn space_above(card: &Card, line: usize) -> i32 {
     match card.lines[..=line] {
-        [.., CardLine::Service(_), CardLine::Service(_)] => SERVICES_APART,
+        [.., CardLine::Service(_) | CardLine::Input(_), CardLine::Service(_)] => SERVICES_APART,
+        [.., CardLine::Input(_), CardLine::Member(_)] => BELOW_INPUTS,
         _ => 0,
     }
 }
