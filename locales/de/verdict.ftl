@@ -222,3 +222,7 @@ promises-more-hold = { $count ->
     [one] 1 weiteres hält
    *[other] { $count } weitere halten
 }
+promises-more-broken = { $count ->
+    [one] 1 weiteres verletzt
+   *[other] { $count } weitere verletzt
+}

@@ -113,11 +113,11 @@ disagree-missing-match = { $place } got { $key }, but at the end nothing in { $o
 # Arguments: $key, $other, $place
 disagree-missing-sent = { $place } got { $key }, but at the end { $other } has nothing for it.
 # Arguments: $allowed, $found, $place
-growth = At the end, { $place } has { $found } entries; at most { $allowed } were promised.
+growth = At the end, { $place } has { $found } entries; the promise allows at most { $allowed }.
 # Arguments: $allowed, $found, $place
 growth-changes = The promise counts { $found } changes in { $place }, and allows at most { $allowed }.
 # Arguments: $allowed, $condition, $found, $place
-growth-matching = At the end, { $place } has { $found } entries with { $condition }; at most { $allowed } were promised.
+growth-matching = At the end, { $place } has { $found } entries with { $condition }; the promise allows at most { $allowed }.
 
 ## Statuses. `$never` and `$ends` are made of `status-word`.
 
@@ -327,4 +327,8 @@ promises-in-run = Each promise in this run:
 promises-more-hold = { $count ->
     [one] 1 more holds
    *[other] { $count } more hold
+}
+promises-more-broken = { $count ->
+    [one] 1 more is broken
+   *[other] { $count } more are broken
 }

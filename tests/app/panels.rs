@@ -97,7 +97,8 @@ fn presets_are_listed_only_while_the_picker_is_open() {
     assert_eq!(open, ["O1"]);
     assert_eq!(
         groups.iter().map(|group| group.presets.len()).sum::<usize>(),
-        crashpoint::catalog::scenarios::all().len() + crashpoint::catalog::challenges::all().len()
+        crashpoint::catalog::scenarios::all().len() + crashpoint::catalog::challenges::all().len() + 1,
+        "and the template of a saga"
     );
     update(&mut model, Command::Open(Opening::Preset("O3".into())));
     assert!(view(&model).overlay.is_none());

@@ -66,6 +66,13 @@ fn nine_of_ten_questions_find_a_fitting_scenario_among_the_first_three() {
 }
 
 #[test]
+fn the_template_of_a_saga_is_found_by_its_words() {
+    for found in search(&["saga", "compensation", "Kompensation", "compensating transaction saga"]) {
+        assert!(found.iter().take(5).any(|id| id == "template-saga"), "{found:?}");
+    }
+}
+
+#[test]
 fn an_id_finds_its_scenario_first() {
     let found = search(&["O3", "c42-ok", "p1"]);
     let first: Vec<&str> = found.iter().map(|ids| ids[0].as_str()).collect();

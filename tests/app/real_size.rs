@@ -280,7 +280,8 @@ fn fix_it_makes_each_whole_template_hold() {
 fn a_switched_broker_is_drawn_under_the_name_of_its_product() {
     use crashpoint::export::picture::{Layout, Palette, svg};
     let shown = view(&text(&DJANGO.replace("like rabbitmq", "like sqs"))).picture;
-    for width in [360, 2000] {
+    // A card names its product where it has room.
+    for (width, has_product) in [(360, false), (1000, true)] {
         let layout = Layout::of(&shown.wiring, &shown.room, width);
         let drawn = svg(
             (&shown.wiring, &layout, &shown.scene),
@@ -288,7 +289,8 @@ fn a_switched_broker_is_drawn_under_the_name_of_its_product() {
             Palette::Page,
             Language::En,
         );
-        assert!(drawn.contains("SQS") && !drawn.contains("rabbitmq"), "{width}");
+        assert_eq!(drawn.contains("SQS"), has_product, "{width}");
+        assert!(!drawn.contains("rabbitmq"), "{width}");
     }
 }
 

@@ -11,3 +11,4 @@ mod shutdown;
 mod simulation;
 mod sql;
 mod values;
+mod web_hooks;

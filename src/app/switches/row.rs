@@ -7,10 +7,10 @@ use crate::base::sorting::{Inserting, SharedSort};
 use crate::change::bound::{self, Number, NumberKind};
 use crate::change::edits::building::declared_lines;
 use crate::change::edits::switches::{self, Switch, SwitchKind};
+use crate::model::program::Program;
 use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Program, TriggerKind};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -24,7 +24,7 @@ pub struct SwitchRow {
     pub featured: Option<String>,
     /// For the key of an entry, the key of the part that it belongs to. A number of a fault has none.
     pub owners: BTreeMap<String, String>,
-    /// For the key of a switch that changes one `receive`, the number of that input.
+    /// For the key of a switch that changes one input of a service, the number of that input.
     pub inputs: BTreeMap<String, usize>,
 }
 
@@ -69,7 +69,7 @@ impl SwitchRow {
         let (program, declared) = (&*scenario.program, declared_lines(text, scenario));
         let owner = |entry: &SwitchEntry| Some((entry.key(), entry.owner(program, &declared)?.key(program)));
         let input = |entry: &SwitchEntry| match entry {
-            SwitchEntry::Switch(switch) => Some((switch.key(), receiver_at(program, switch.line())?)),
+            SwitchEntry::Switch(switch) => Some((switch.key(), input_at(program, switch.line())?)),
             SwitchEntry::Number(_) => None,
         };
         SwitchRow {
@@ -86,19 +86,21 @@ impl SwitchRow {
     }
 }
 
-/// The number of the input that has this line, if that is a `receive`.
-fn receiver_at(program: &Program, line: u32) -> Option<usize> {
-    let first_line = |block: &TriggerBlock| block.service(program).triggers[usize::from(block.trigger)].line;
-    let service = program.services.iter().rposition(|service| service.line <= line)?;
+/// The number of the only input that runs the trigger or method with this line.
+fn input_at(program: &Program, line: u32) -> Option<usize> {
+    let number = program.services.iter().rposition(|service| service.line <= line)?;
+    let service = &program.services[number];
+    let lines_of = |block: &TriggerBlock| block.range(program).filter_map(|pc| service.code[pc as usize].line());
+    let first_line = |block: &TriggerBlock| service.triggers[usize::from(block.trigger)].line;
+
     let above =
-        TriggerBlock::all(program).filter(|block| usize::from(block.service) == service && first_line(block) <= line);
+        TriggerBlock::all(program).filter(|block| usize::from(block.service) == number && first_line(block) <= line);
     let block = above.max_by_key(first_line)?;
-    let is_inside = first_line(&block) == line
-        || block
-            .range(program)
-            .any(|pc| block.service(program).code[pc as usize].line() == Some(line));
-    ServiceInput::number_of(program, block)
-        .filter(|_| is_inside && matches!(block.kind(program), TriggerKind::Receive { .. }))
+    let own_line = lines_of(&block).find(|own| *own >= line)?;
+    let inputs = ServiceInput::all(program, block.service).into_iter().enumerate();
+    let mut running = inputs.filter(|(_, input)| input.blocks.iter().flat_map(lines_of).any(|other| other == own_line));
+    let (input, _) = running.next()?;
+    running.next().is_none().then_some(input)
 }
 
 impl SwitchEntry {

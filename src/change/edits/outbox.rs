@@ -42,21 +42,28 @@ fn sends_of<'d>(editable: &'d Editable<'d>, trigger: &'d Block<'d>) -> Vec<&'d B
     lines
 }
 
-/// The requests of a handler with a write that a relay could make. A poller has none: it sends what is stored.
+/// The requests of a handler with a write that a relay could make. A poller mostly has none: it sends what is stored.
 pub(super) fn direct_requests<'d>(
     editable: &'d Editable<'d>,
     relays: &[Relay<'d>],
     trigger: &'d Block<'d>,
 ) -> Vec<&'d Block<'d>> {
     let writes = |line: &&Block<'_>| editable.steps_at(line).any(|step| step.is_usual && step.writes());
-    if editable.is_run_by(trigger, BlockFacts::fetches_rows) || !editable.pass_of(trigger).iter().any(writes) {
+    let is_job = editable
+        .facts_of(trigger)
+        .is_some_and(|block| block.is_divided_job(&editable.facts));
+    let is_poller = editable.is_run_by(trigger, BlockFacts::fetches_rows) && !is_job;
+    if is_poller || !editable.pass_of(trigger).iter().any(writes) {
         return Vec::new();
     }
     let mut requests = sends_of(editable, trigger);
     requests.retain(|line| {
         let is_one_way = !calls_service(editable, line) || is_one_way_call(editable, line);
         let handles_error = editable.path_to(line.line).iter().any(|owner| owner.is("on"));
-        is_one_way && !handles_error && does(line, &["publish", "call"]) && !is_stored(editable, relays, line)
+        is_one_way
+            && !handles_error
+            && does(line, &["publish", "call"])
+            && (is_job || !is_stored(editable, relays, line))
     });
     requests
 }

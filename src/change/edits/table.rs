@@ -58,7 +58,8 @@ pub static EDITS: [Edit; 44] = [
         .against(&[Phantom, Lost, Duplicate, WrongValue, Stuck])
         .with_traits(&[MayRepeat, WidensTransaction])
         .moving(&[Commit])
-        .with_vetoes(&["hidden-claim", "record-rolled-back", "timing-only"]),
+        .with_vetoes(&["hidden-claim", "record-rolled-back", "timing-only"])
+        .in_textbook_form(textbook::transaction),
     Edit::new("acknowledge-last", switched::acknowledge_last)
         .against(MISSING)
         .moving(&[Acknowledgement])

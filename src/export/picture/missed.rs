@@ -1,7 +1,7 @@
 //! Finds the wire at which the way of an item to its missing effect breaks off. The services behind it never got the item.
 
 use super::PicturedRun;
-use super::wires::WireTarget;
+use super::wires::{Wire, WireTarget, source, targets};
 use super::wiring::Wiring;
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::Inserting;
@@ -9,7 +9,8 @@ use crate::base::texts;
 use crate::engine::simulation::trace::EventKind;
 use crate::judge::journey::{Hop, HopKind, ItemId};
 use crate::judge::story::{Breach, BreachKind};
-use crate::model::program::Relation;
+use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{Program, Relation};
 use std::collections::BTreeSet;
 
 /// Returns the index of one wire for each missing effect.
@@ -145,25 +146,34 @@ fn stores(run: &PicturedRun<'_>, hop: &Hop) -> bool {
 }
 
 fn wires_towards(run: &PicturedRun<'_>, wiring: &Wiring, effect: WireTarget) -> BTreeSet<usize> {
+    let program = &run.trace.program;
     let (mut found, mut open) = (BTreeSet::new(), vec![effect]);
     while let Some(target) = open.pop() {
         if let WireTarget::Relation(Relation::Queue(queue)) = target {
-            open.extend(
-                run.trace
-                    .program
-                    .sender_of_hooks(queue)
-                    .map(|party| WireTarget::Relation(Relation::Outside(party))),
-            );
+            let sender = program.sender_of_hooks(queue);
+            open.extend(sender.map(|party| WireTarget::Relation(Relation::Outside(party))));
         }
         for (index, wire) in wiring.wires.iter().enumerate() {
             let writes = wire.is_outward && wire.label != texts::wire_select(run.language);
             if wire.target == target && writes && found.insert(index) {
-                open.extend(sources(wiring, wire.service));
+                open.extend(sources_of_wire(program, wire));
                 open.push(WireTarget::Service(wire.service));
             }
         }
     }
     found
+}
+
+/// The places from which the triggers that use a wire get their work. All triggers of a service share its memory.
+fn sources_of_wire(program: &Program, wire: &Wire) -> Vec<WireTarget> {
+    let uses_wire = |block: &TriggerBlock| {
+        let mut steps = block.steps(program);
+        !block.service(program).memory.is_empty()
+            || steps.any(|(.., request)| targets(program, request).contains(&wire.target))
+    };
+    let blocks = TriggerBlock::all(program).filter(|block| block.service == wire.service);
+    let sources = blocks.filter(uses_wire).filter_map(|block| source(program, block));
+    sources.map(WireTarget::Relation).collect()
 }
 
 /// The places from which a service gets its work.
@@ -209,6 +219,15 @@ mod tests {
     #[test]
     fn only_the_missing_publish_is_marked() {
         assert_eq!(gaps(SAGA, "seat-service.commit.1"), ["seat-service → saga.replies"]);
+    }
+
+    #[test]
+    fn the_other_inputs_of_a_service_do_not_lead_to_its_missing_publish() {
+        let grace_period = include_str!("../../../tests/fixtures/offers/textbook/grace-period.crash");
+        let text = format!(
+            "{grace_period}promise one bus.started for each ordering.orders matching effect.order_id = cause.id\n"
+        );
+        assert_eq!(gaps(&text, "Ordering.insert-orders.1"), ["Ordering → started"]);
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use super::counts::counts;
 use super::label::shown_condition;
-use super::{Assessment, PromiseCount};
+use super::{Assessment, Finding, FindingDetails, PromiseCount};
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::World;
 use crate::model::program::{EffectCount, FindingKind, Promise, PromiseKind, Scenario};
@@ -106,9 +106,31 @@ impl Assessment {
         }
     }
 
+    /// True for a promise whose count a result leaves out, since another one tells it better.
+    pub(crate) fn is_counted_by_another(&self, promise: usize, scenario: &Scenario) -> bool {
+        self.has_better_twin(promise) || self.awaits_decision(promise, scenario)
+    }
+
+    /// True if effects are missing while an item is stuck that may yet be refused. The promise then neither holds nor is broken.
+    fn awaits_decision(&self, promise: usize, scenario: &Scenario) -> bool {
+        let (program, promises) = (&scenario.program, &scenario.promises);
+        let is_short = matches!(self.counts[promise], PromiseCount::Each { causes, effects, .. } if effects < causes);
+        let mut broken = self.findings.iter().map(|finding| &promises[finding.promise]);
+        is_short
+            && !self.breaks(promise)
+            && promises[promise].excusing_status(program).is_some()
+            && broken.any(|broken| broken.final_statuses(program).is_some())
+    }
+
+    /// True for a row that is missing in a comparison, if another promise has lost it.
+    pub(crate) fn repeats_loss(&self, finding: &Finding) -> bool {
+        matches!(finding.details, FindingDetails::Disagreement { effect: None, .. })
+            && self.has_better_twin(finding.promise)
+    }
+
     /// True for one of two promises that pair the same rows, the one by their number and the other by their values. A result counts
     /// them once: with the broken promise, or else with the first kind.
-    pub(crate) fn is_counted_by_another(&self, promise: usize) -> bool {
+    fn has_better_twin(&self, promise: usize) -> bool {
         let pairing = |index: usize| match self.counts[index] {
             PromiseCount::Each {
                 causes, cause, effect, ..

@@ -130,7 +130,7 @@ impl Assessment {
         let broken = self.findings.first().map(|worst| worst.promise);
         for promise in broken.into_iter().chain(0..self.counts.len()) {
             let text = self.count_text(promise, scenario, language);
-            if !text.is_empty() && !parts.contains(&text) && !self.is_counted_by_another(promise) {
+            if !text.is_empty() && !parts.contains(&text) && !self.is_counted_by_another(promise, scenario) {
                 parts.push(text);
             }
         }

@@ -167,14 +167,10 @@ fn a_service_with_two_blocks_offers_each_by_its_trigger() {
     let text = model.session.text.replacen("\npromise", &second, 1);
     update(&mut model, Command::EditText(text.into()));
     let menu = open_menu(&mut model, "service:Billing");
-    let headings = Vec::from_iter(menu.additions.iter().map(|group| group.heading.as_str()));
-    assert_eq!(
-        headings,
-        [
-            "In `receive events_billing` it also …",
-            "In `receive notifications` it also …"
-        ]
-    );
+    let inputs = Vec::from_iter(menu.inputs.iter().map(|(name, is_chosen)| (name.as_str(), *is_chosen)));
+    assert_eq!(inputs, [("events_billing", true), ("notifications", false)]);
+    add(&mut model, "service:Billing/1", "provider");
+    assert_has_lines(&model, "as n\n    call provider (order_id = n.order_id)\n    ack n\n");
 }
 
 #[test]

@@ -296,3 +296,79 @@ fn a_step_goes_to_the_input_that_was_chosen() {
         "promise one mailer for each shop.orders where status = 'cancelled' matching",
     );
 }
+
+#[test]
+fn a_job_does_its_work_its_requests_and_its_mark_in_one_transaction() {
+    let mut model = template(0);
+    let job = add(&mut model, "table:shop.orders", "job");
+    for kind in ["row", "provider"] {
+        add(&mut model, &job, kind);
+    }
+    assert_ends_green(&mut model, 1);
+    assert_has_lines(
+        &model,
+        "      begin\n      insert into bookings (order_id) values (:row.id)\n      insert into outbox (order_id) values (:row.id)\n      update orders",
+    );
+
+    add(&mut model, &job, "provider");
+    assert_ends_green(&mut model, 1);
+    assert_eq!(model.session.text.matches("table outbox").count(), 1);
+}
+
+#[test]
+fn a_job_that_an_answer_can_overtake_stores_its_requests() {
+    let mut model = template(0);
+    let job = add(&mut model, "table:shop.orders", "job");
+    let provider = add(&mut model, &job, "provider");
+    add(&mut model, &job, "provider");
+    add(&mut model, &provider, "callback");
+    assert_ends_green(&mut model, 1);
+    assert_has_lines(
+        &model,
+        "insert into outbox (target, order_id) values ('carrier', :row.id)",
+    );
+}
+
+#[test]
+fn a_job_that_records_its_call_keeps_it_before_the_mark() {
+    let mut model = template(0);
+    let job = add(&mut model, "table:shop.orders", "job");
+    for kind in ["provider", "row"] {
+        add(&mut model, &job, kind);
+    }
+    assert_ends_green(&mut model, 1);
+    assert!(!model.session.text.contains("outbox"), "{}", model.session.text);
+}
+
+#[test]
+fn one_loss_is_told_once() {
+    let mut model = saga();
+    click(&mut model, MenuMessage::Open("service:Shop".to_owned()));
+    click(&mut model, MenuMessage::Crash);
+    let verdict = view(&model).verdict;
+    let effects = Vec::from_iter(verdict.effects.iter().map(|effect| effect.text.as_str()));
+    assert_eq!(effects, ["0 parcels", "1 order does not end as billed or cancelled"]);
+    assert_eq!(verdict.others, "Also found: Stuck.");
+}
+
+#[test]
+fn a_switch_stands_with_the_input_that_it_changes() {
+    let mut model = saga();
+    let switches = |model: &mut Model, input: &str| {
+        let menu = open_menu(model, input);
+        let entries = menu.groups.iter().flat_map(|group| &group.entries);
+        Vec::from_iter(entries.filter_map(|entry| Some(entry.key.split_once(':')?.0.to_owned())))
+    };
+    assert_eq!(switches(&mut model, "service:Shop/0"), ["outbox", "instances"]);
+    assert_eq!(switches(&mut model, "service:Shop/1"), ["inbox", "ack", "instances"]);
+}
+
+#[test]
+fn the_ids_of_a_queue_follow_its_name() {
+    let mut model = template(0);
+    for name in ["placed", "audited"] {
+        let queue = add(&mut model, "service:Shop", "event");
+        assert_eq!(rename(&mut model, &queue, name), "");
+        assert_has_lines(&model, &format!("publish {name} (id = '{name}-' || id,"));
+    }
+}

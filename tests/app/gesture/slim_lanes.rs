@@ -30,10 +30,11 @@ fn worded_in(visit: &Visit, window: usize) -> Vec<(&str, usize)> {
 }
 
 #[test]
-fn six_services_fit_a_laptop_with_the_passes_of_bolt_and_cause() {
+fn six_services_fit_a_laptop_with_the_pass_of_the_bolt_and_where_there_is_room_that_of_the_cause() {
     let visit = lost_trip();
-    assert_eq!(worded(&visit), [("seat-service#1", 6), ("seat-service#2", 4)]);
+    assert_eq!(worded(&visit), [("seat-service#1", 6)]);
     assert!(!visit.screens[LAPTOP].band.scrolls);
+    assert!(worded_in(&visit, LARGE).contains(&("seat-service#2", 4)));
 }
 
 #[test]
@@ -47,7 +48,7 @@ fn the_second_delivery_has_words_and_not_that_to_another_group() {
 #[test]
 fn without_a_bolt_the_first_passes_have_words_as_far_as_the_cards_leave_room() {
     let visit = Visit::of(text(SAGA));
-    assert_eq!(worded(&visit), [("trip-api#1", 4)]);
+    assert_eq!(worded(&visit), []);
     assert_eq!(worded_in(&visit, LARGE)[..2], [("mobile-app", 1), ("trip-api#1", 4)]);
 }
 

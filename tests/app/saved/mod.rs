@@ -360,7 +360,7 @@ fn every_template_is_valid_in_every_language() {
         update(&mut model, Command::SetLanguage(language));
         update(&mut model, Command::Show(Some(Overlay::New)));
         let templates = view(&model).saved.templates.clone();
-        assert_eq!(templates.len(), 10);
+        assert_eq!(templates.len(), 11);
         // The first one has a title of its own, and an open menu.
         update(&mut model, SavedMessage::New(0));
         assert_eq!(view(&model).editor.diagnostics.to_vec(), []);
@@ -377,7 +377,7 @@ fn every_template_is_valid_in_every_language() {
 #[test]
 fn the_payment_template_loses_the_event_of_a_payment() {
     let mut model = open_at("");
-    update(&mut model, SavedMessage::New(7));
+    update(&mut model, SavedMessage::New(8));
     assert_eq!(verdict(&model), LOST);
 }
 
@@ -386,7 +386,7 @@ fn the_sender_of_the_web_hook_template_retries_until_it_is_answered() {
     for (language, title) in [(Language::En, "Web hook"), (Language::De, "Webhook")] {
         let mut model = open_at("");
         update(&mut model, Command::SetLanguage(language));
-        update(&mut model, SavedMessage::New(8));
+        update(&mut model, SavedMessage::New(9));
         assert_eq!(view(&model).header.title, title);
         assert_eq!(
             verdict(&model),
@@ -407,7 +407,7 @@ fn saved_files_are_opened_again() {
     let browser = browser(9);
     let mut tab = Tab::open(&browser, "");
     tab.replace("120", "99");
-    tab.send(SavedMessage::New(4));
+    tab.send(SavedMessage::New(5));
     tab.replace("120", "99");
     let saved = |effects: Vec<Effect>| {
         let mut files = effects.into_iter().filter_map(|effect| match effect {

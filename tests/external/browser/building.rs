@@ -187,3 +187,40 @@ fn the_bolt_strikes_the_service_that_it_is_dropped_on_and_elsewhere_in_the_pictu
         });
     }
 }
+
+#[test]
+fn a_plus_that_is_dragged_onto_a_service_makes_it_a_reader_and_escape_cancels() {
+    const HINT: &str = "document.querySelector('.connector-hint')?.innerText";
+    for (pointer, width, height) in [(Pointer::Mouse, 1366, 680), (Pointer::Finger, 390, 664)] {
+        with_page(async |page| {
+            page.resize(width, height).await;
+            page.touch_screen().await;
+            page.open("").await;
+            page.click(".header-new").await;
+            page.tap(pointer, ".own-build .preset").await;
+            menu_opens(page, "Shop, service").await;
+            page.tap(pointer, "[data-add=event]").await;
+            menu_opens(page, "events, queue").await;
+            page.keys(&["Escape"]).await;
+            page.settle().await;
+            let before = page.value(TEXT).await;
+            let plus = page.centre(&format!("[data-part='{QUEUE}'] .picture-plus")).await;
+            let shop = box_of(page, "service:Shop").await;
+
+            page.press_and_move(pointer, plus, &[shop]).await;
+            page.becomes(HINT, "Shop reads events").await;
+            page.becomes("document.querySelectorAll('.connector-target').length", 1)
+                .await;
+            page.keys(&["Escape"]).await;
+            page.release(pointer).await;
+            page.wait_until("!document.querySelector('.connector, .box-menu')")
+                .await;
+            assert_eq!(page.value(TEXT).await, before);
+
+            page.drag(pointer, plus, shop).await;
+            page.wait_until(&format!("{TEXT}.includes('receive events as m')"))
+                .await;
+            page.becomes(MENU, "Shop, service").await;
+        });
+    }
+}

@@ -125,9 +125,12 @@ fn no_drop_moves_what_is_below_the_line_of_effects() {
 }
 
 #[test]
-fn cards_stay_where_they_are_under_a_carried_bolt_and_no_broken_promise_is_folded() {
+fn cards_stay_where_they_are_under_a_carried_bolt_and_the_counts_of_one_loss_are_folded() {
     const SCROLLED: &str = "document.querySelector('.picture-sheet').scrollLeft";
-    const BROKEN: &str = "[...document.querySelectorAll('.verdict-effect.verdict-wrong > span')].filter((one) => one.offsetWidth).length";
+    // Those that are shown, and those that are folded into a count.
+    const BROKEN: &str =
+        "[...document.querySelectorAll('.verdict-effect.verdict-wrong > span')].filter((one) => one.offsetWidth).length
+        + parseInt(document.querySelector('.verdict-wrong[data-folds]')?.dataset.rest)";
     let early_ack = RIDES.replace(
         "  receive ride-requested as m\n",
         "  receive ride-requested as m\n    early: ack m\n",

@@ -13,7 +13,7 @@ use crashpoint::judge::why::Explainer;
 use crashpoint::model::program::{Fault, Program, Scenario, product};
 use std::collections::BTreeSet;
 
-const LOG_PHRASES: [&str; 9] = [
+const LOG_PHRASES: [&str; 11] = [
     "What happened:",
     "The trigger:",
     "Der Ablauf:",
@@ -23,6 +23,8 @@ const LOG_PHRASES: [&str; 9] = [
     "outcome unknown",
     "aborts its work",
     "what was promised for",
+    "meeting the condition",
+    "value is as promised",
 ];
 
 /// Result, cause, symptoms, faults, and the player's sentence for each event.

@@ -232,7 +232,7 @@ fn a_count_of_changes_says_that_it_is_filtered() {
     let text = "scenario T\ndatabase d\n  table t (id int)\nservice A on d\n  at 0s insert into t (id) values (1)\n\
         promise no d.t.changes where change = 'delete'";
     let (_, said) = command(&["run"], text);
-    assert!(said.contains("0 changes of t meeting the condition"), "{said}");
+    assert!(said.contains("0 changes of t with change = 'delete'"), "{said}");
 }
 
 #[test]

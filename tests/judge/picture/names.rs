@@ -50,7 +50,7 @@ fn a_row_is_named_after_its_cause_whichever_of_them_has_a_serial_key() {
         &serial_job,
     ] {
         let said = verdict(&Run::of(text));
-        assert!(said.contains("the job of contract 3 "), "{said}");
+        assert!(said.to_lowercase().contains("the job of contract 3 "), "{said}");
     }
 }
 

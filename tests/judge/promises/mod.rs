@@ -7,6 +7,7 @@ mod expectations;
 mod names;
 mod outdated;
 mod selects;
+mod statuses;
 mod suggested;
 use crate::support;
 

@@ -362,7 +362,7 @@ fn the_difference_follows_the_broken_promise_as_a_doubt_of_its_own() {
     );
     for command in [&["run"][..], &["sweep"], &["check", "--strict"]] {
         let (_, printed, _) = streams(command, &text);
-        let (_, rest) = printed.split_once("at most 1 may").expect(&printed);
+        let (_, rest) = printed.split_once("allows at most 1").expect(&printed);
         assert!(rest.contains("ends as 'waitlist'"), "{printed}");
     }
 }

@@ -1,4 +1,4 @@
-//! The line of effects: "✗ 2 calls to Adyen ✓ 1 fare". Promises that hold fold into a count where the line ends; broken ones never do.
+//! The line of effects: "✗ 2 calls to Adyen ✓ 1 fare". Promises that hold fold into a count where the line ends. Broken ones do only if they follow from a loss.
 
 use crate::app::result::view::PromiseLine;
 use crate::app::ui::browser;
@@ -27,8 +27,14 @@ pub(super) fn Effects(props: &EffectsProps) -> Html {
             true => ("verdict-effect verdict-wrong", "✗"),
             false => ("verdict-effect", "✓"),
         };
-        let rest = props.effects.len() - index;
-        let count = (!effect.is_broken).then(|| texts::promises_more_hold(props.language, &rest));
+        let rest = &props.effects[index..];
+        let broken = rest.iter().filter(|other| other.is_broken).count();
+        let count = match effect.is_broken {
+            true => effect
+                .follows_from_loss
+                .then(|| texts::promises_more_broken(props.language, &broken)),
+            false => Some(texts::promises_more_hold(props.language, &rest.len())),
+        };
         html! {
             <span {class} data-rest={count}><b>{ mark }</b>{ "\u{a0}" }<span>{ &effect.text }{ " " }</span></span>
         }

@@ -349,7 +349,9 @@ fn ended(context: &ViewContext<'_>) -> Option<String> {
 fn other_kinds(context: &ViewContext<'_>) -> String {
     let findings = context.run.findings();
     let is_other = |kind: &FindingKind| {
-        findings.first().is_some_and(|worst| worst.kind != *kind) && findings.iter().any(|found| found.kind == *kind)
+        let mut of_kind = findings.iter().filter(|found| found.kind == *kind);
+        findings.first().is_some_and(|worst| worst.kind != *kind)
+            && of_kind.any(|found| !context.run.assessment.repeats_loss(found))
     };
     let kinds = FindingKind::ALL.into_iter().filter(is_other);
     let words: Vec<&str> = kinds

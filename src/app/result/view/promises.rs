@@ -4,8 +4,8 @@ use crate::app::run_view::ViewContext;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::Language;
 use crate::catalog::scenarios;
-use crate::judge::verdict::{Assessment, PromiseCount};
-use crate::model::program::{PromiseScope, Scenario};
+use crate::judge::verdict::{Assessment, Finding, PromiseCount};
+use crate::model::program::{FindingKind, PromiseScope, Scenario};
 
 /// From this many promises on, the card has a line of effects.
 const EFFECTS_MIN: usize = 3;
@@ -23,6 +23,8 @@ pub struct PromiseLine {
     /// "2 mails (allowed)".
     pub text: String,
     pub is_broken: bool,
+    /// It is broken, and tells only what else is missing after the loss that the first line tells.
+    pub follows_from_loss: bool,
 }
 
 /// Empty for a single promise: the chain says it.
@@ -54,7 +56,7 @@ pub(super) fn effects(assessment: &Assessment, scenario: &Scenario, language: La
         return Vec::new();
     }
     let mut lines = Vec::from_iter(assessment.promise_lines(scenario, language).into_iter().enumerate());
-    lines.retain(|(index, _)| !assessment.is_counted_by_another(*index));
+    lines.retain(|(index, _)| !assessment.is_counted_by_another(*index, scenario));
     let is_main = |index: usize| Some(index) == assessment.main_promise();
     lines.sort_shared_by_key(|(index, line)| {
         (
@@ -64,6 +66,10 @@ pub(super) fn effects(assessment: &Assessment, scenario: &Scenario, language: La
         )
     });
 
+    let is_missing = |finding: &Finding| {
+        matches!(finding.kind, FindingKind::Lost | FindingKind::Stuck) || assessment.repeats_loss(finding)
+    };
+    let has_only_losses = assessment.findings.iter().all(is_missing);
     let mut effects = Vec::new();
     for (index, line) in lines {
         let has_one_cause = matches!(assessment.counts[index], PromiseCount::Each { causes: 1, .. });
@@ -77,6 +83,7 @@ pub(super) fn effects(assessment: &Assessment, scenario: &Scenario, language: La
         effects.push(PromiseLine {
             text,
             is_broken: line.is_broken,
+            follows_from_loss: line.is_broken && has_only_losses && !effects.is_empty(),
         });
     }
     effects
@@ -98,6 +105,7 @@ pub(super) fn promise_lines(context: &ViewContext<'_>) -> Vec<PromiseLine> {
     let shown = pairs.into_iter().map(|(_, line)| PromiseLine {
         text: line.effects,
         is_broken: line.is_broken,
+        follows_from_loss: false,
     });
     shown.collect()
 }

@@ -246,7 +246,9 @@ fn actions(part: &BoxView, props: &BoxMenuProps) -> Html {
     let of_panels = props.show_state.iter().map(|show| {
         html! {
             <>
-                <button type="button" class="box-menu-state" onclick={show.reform(|_: MouseEvent| ())}>{ part.state }</button>
+                if let Some(label) = part.state {
+                    <button type="button" class="box-menu-state" onclick={show.reform(|_: MouseEvent| ())}>{ label }</button>
+                }
                 <button type="button" class="box-menu-program" onclick={sends(&send, MenuMessage::ShowInProgram)}>
                     { texts::menu_show_in_program(language) }
                 </button>

@@ -56,7 +56,7 @@ pub struct BoxView {
     pub tables: Vec<(String, String)>,
     pub is_service: bool,
     /// The entry that opens the panel *Data*: "Show messages".
-    pub state: &'static str,
+    pub state: Option<&'static str>,
 }
 
 /// The switches and numbers of one part.
@@ -136,7 +136,9 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
             saved_table: saved_table.map(|table| table.name(program).to_owned()),
             tables: tables(part, saved_table, program),
             is_service: matches!(part, Part::Service(_)),
-            state: texts::menu_show_state(language, part.kind()),
+            // The longer "Remove input" takes its place.
+            state: Some(texts::menu_show_state(language, part.kind()))
+                .filter(|_| menu.removable_input(program).is_none()),
         }),
         inputs: part.map_or_else(Vec::new, |part| inputs(part, menu.input.unwrap_or(0), program)),
         groups: entry_groups(state, row.map_or(&[], |row| &row.entries), part, program),
@@ -206,7 +208,11 @@ fn entry_groups(
     let mut own = entries_of(part);
     // A switch stands with the input that it changes.
     let input_of = |entry: &EntryView| state.row.as_ref()?.inputs.get(&entry.key).copied();
-    own.retain(|entry| input_of(entry).is_none_or(|input| input == state.menu.input.unwrap_or(0)));
+    let chosen = state.menu.input.unwrap_or(0);
+    own.retain(|entry| input_of(entry).is_none_or(|input| input == chosen));
+    if let Some((name, _)) = inputs(part, chosen, program).get(chosen) {
+        own = own.iter().map(|entry| without_subject(entry, name)).collect();
+    }
     if let Part::Queue(_) = part {
         own.splice(..0, entries_of(Part::of_party(part.party(program))));
     }

@@ -1,7 +1,7 @@
 //! The additions that one part offers. Each must compile, and without faults keep its new promise and all that held before.
 
 use super::draft::{Draft, Proposal};
-use super::promises::{broken_without_faults, kept};
+use super::fault_free::{broken_without_faults, kept};
 use super::proposals;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::writing::stated_results;

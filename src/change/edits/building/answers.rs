@@ -7,7 +7,7 @@ use super::insertion::with_statement;
 use super::item::{Item, ItemKey};
 use super::names;
 use super::places::Anchor;
-use super::refusals::Refusal;
+use super::refusal::Refusal;
 use super::statuses::Statuses;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::is_promised;

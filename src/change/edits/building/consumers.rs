@@ -4,7 +4,7 @@ use super::draft::{AdditionKind, Draft, Proposal};
 use super::item::{Item, ItemKey};
 use super::places::places;
 use super::promises::{head, promises, with_head};
-use super::refusals::Refusal;
+use super::refusal::Refusal;
 use super::{names, topics};
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::switches::{self, SwitchKind};

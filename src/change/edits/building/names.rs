@@ -39,9 +39,6 @@ const WORK_DONE: [(&str, &str); 6] = [
     ("reservations", "reserved"),
 ];
 
-/// Begins the id of a message in `events`.
-pub(super) const EVENT_PREFIX: &str = "'evt-'";
-
 /// The handler of a new service.
 pub(super) const HANDLER: &str = "request";
 
@@ -78,7 +75,7 @@ pub(super) fn consumer(editable: &Editable<'_>) -> (String, String) {
 /// The literal that begins the id of a message in this queue: `'command-'`.
 pub(super) fn id_prefix(queue: &str) -> String {
     match queue {
-        "events" => EVENT_PREFIX.to_owned(),
+        "events" => "'evt-'".to_owned(),
         _ => format!("'{}-'", singular(queue)),
     }
 }

@@ -3,7 +3,7 @@
 //! The new step goes into the block of an *anchor*: a line that writes the item's own row, message or call.
 
 use super::item::{Item, ItemKey};
-use super::refusals::Refusal;
+use super::refusal::Refusal;
 use crate::base::sorting::SharedSort;
 use crate::change::edits::reading::editable::{Editable, free};
 use crate::change::edits::reading::facts::{StepFacts, is_promised};

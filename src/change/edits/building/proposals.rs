@@ -2,7 +2,8 @@
 
 use super::answers::{ItemRow, input_for, read_by};
 use super::draft::{AdditionKind, Draft, Proposal};
-use super::refusals::{Refusal, refunding, refusing};
+use super::refusal::Refusal;
+use super::refusing::{refunding, refusing};
 use super::{callbacks, consumers, jobs, steps};
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::writing::keys::takes_no_key;

@@ -12,9 +12,10 @@ mod statements;
 mod stored_requests;
 
 use super::consumers::promise_of_queue;
+use super::fault_free::{broken_without_faults, kept};
 use super::item::Item;
-use super::promises::{broken_without_faults, head, kept, promises, with_head};
-use super::refusals::without_branches;
+use super::promises::{head, promises, with_head};
+use super::refusing::without_branches;
 use super::statuses::without_withdrawn;
 use super::topics;
 use crate::change::edits::read;

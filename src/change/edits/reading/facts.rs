@@ -1,6 +1,7 @@
 //! Facts about the steps of a block: their writes, locks, requests and transactions. The facts come from the compiled program, so they
 //! are the same for every spelling, and include the handlers that the block runs.
 
+mod jobs;
 mod step;
 mod usage;
 

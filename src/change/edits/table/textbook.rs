@@ -59,6 +59,13 @@ fn with_requests_stored(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<Str
     choices.iter().filter_map(text).collect()
 }
 
+/// A job commits the rows of its work together with its mark.
+pub fn transaction(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
+    let job = editable.facts_of(trigger).filter(|block| block.is_job_with_work());
+    let text = job.and_then(|_| enclosed(editable, trigger, &[]));
+    Vec::from_iter(text.filter(|text| text != editable.text))
+}
+
 /// A receiver that writes acknowledges after its commit, unless its author has chosen "perhaps never".
 pub fn acknowledgement(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     let Some(block) = editable.facts_of(trigger).filter(|block| block.receives()) else {

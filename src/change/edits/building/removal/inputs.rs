@@ -5,7 +5,7 @@
 
 use super::extent::Obstacle;
 use crate::change::edits::building::flow::{Flow, line_of};
-use crate::change::edits::building::refusals::Refusal;
+use crate::change::edits::building::refusal::Refusal;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::StepFacts;
 use crate::language::outline::Words;

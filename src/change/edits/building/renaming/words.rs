@@ -66,10 +66,10 @@ fn with_fields(editable: &Editable<'_>, relation: Relation, old: &str) -> Option
     }
 
     let old_prefix = names::id_prefix(old);
-    let has_own_prefix = matches!(relation, Relation::Queue(_)) && old_prefix != names::EVENT_PREFIX;
+    let is_queue = matches!(relation, Relation::Queue(_));
     let declared = Vec::from_iter(Named::all(program).map(|named| named.name(program)));
     Some(with_words(editable.text, &|line, word| match word.kind {
-        WordKind::Text if has_own_prefix && word.text == old_prefix => {
+        WordKind::Text if is_queue && word.text == old_prefix => {
             Some(names::id_prefix(program.short_relation_name(relation)))
         }
         WordKind::Name if !declared.contains(&word.text) && !is_column_of_inbox(line, word) => {

@@ -19,6 +19,8 @@ pub const INSET: i32 = 3;
 pub const INDENT: i32 = 6;
 /// Width of the icon in a head, with the space around it.
 pub const ICON: i32 = 22;
+/// Behind the name of an input, for its "+".
+const BEHIND_INPUT: i32 = 14;
 /// Between the last input of a service and a table.
 const BELOW_INPUTS: i32 = 2;
 /// Beside the texts of a row.
@@ -159,7 +161,7 @@ impl<'a> CardSizes<'a> {
         };
         match &card.lines[id.line] {
             CardLine::Service(service) => self.of_service(*service),
-            CardLine::Input(InputLine { name, .. }) => CardSize::plain(ICON + plain(name) + 2 * INDENT, ROW),
+            CardLine::Input(InputLine { name, .. }) => CardSize::plain(ICON + plain(name) + INDENT + BEHIND_INPUT, ROW),
             CardLine::Member(relation) if self.rooms[relation].rows == 0 => CardSize::default(),
             CardLine::Member(relation) => {
                 let title = CardSize::plain(2 * INDENT + plain(self.wiring.name_of(*relation)) + INSET, ROW);

@@ -1,7 +1,7 @@
 //! The branch in which a consumer refuses one item, in place of its work.
 
-use super::Refusal;
 use crate::change::edits::building::flow::{Flow, line_of};
+use crate::change::edits::building::refusal::Refusal;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::lines_of;
