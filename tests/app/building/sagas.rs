@@ -372,3 +372,22 @@ fn the_ids_of_a_queue_follow_its_name() {
         assert_has_lines(&model, &format!("publish {name} (id = '{name}-' || id,"));
     }
 }
+
+#[test]
+fn a_web_hook_beside_a_job_cannot_take_its_rows_away() {
+    let mut model = template(0);
+    let job = add(&mut model, "table:shop.orders", "job");
+    add(&mut model, &job, "row");
+    let provider = add(&mut model, "service:Shop", "provider");
+    add(&mut model, &provider, "callback");
+    assert_has_lines(&model, "select id from orders where status in ('new', 'paid')\n");
+    assert_ends_green(&mut model, 1);
+}
+
+#[test]
+fn the_mail_of_a_consumer_that_refuses_gets_its_choice() {
+    let mut model = saga();
+    add(&mut model, "service:Billing", "mail");
+    assert_ends_green(&mut model, 2);
+    assert_has_lines(&model, "promise at least one mailer");
+}

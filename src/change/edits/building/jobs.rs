@@ -9,6 +9,9 @@ use crate::change::edits::reading::statuses::quoted;
 use crate::change::edits::writing::declaring::behind_last;
 use crate::model::program::part::Part;
 
+/// The answers that do not depend on the job arrive before its first round, so that they take their place before its status.
+const START: &str = "30s";
+
 pub(super) fn polling(editable: &Editable<'_>, table: Part) -> Option<Draft> {
     let row = ItemRow::in_table(editable, table.relation()?)?;
     editable.then(&Statuses::with_column(editable, row.table)?, |now| {
@@ -29,7 +32,10 @@ pub(super) fn polling(editable: &Editable<'_>, table: Part) -> Option<Draft> {
         let columns = primary.map_or_else(|| key.to_string(), |primary| format!("{primary}, {key}"));
 
         let lines = [
-            format!("\nservice {name} on {}", program.party_name(table.party(program))),
+            format!(
+                "\nservice {name} on {} from {START}",
+                program.party_name(table.party(program))
+            ),
             "  every 1min".to_owned(),
             format!(
                 "    rows = select {columns} from {} where {is_open}",

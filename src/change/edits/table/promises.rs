@@ -46,9 +46,10 @@ fn exactly_one(promise: &Promise) -> Option<Relation> {
     }
 }
 
-/// Returns the outside party if this promise wants exactly one effect there, excuses nothing, and the party has no idempotency key.
+/// Returns the outside party if this promise wants exactly one effect there, excuses only refused items, and the party has no idempotency key.
 pub fn exactly_once_at(scenario: &Scenario, promise: usize) -> Option<&Name> {
-    let promise = scenario.promises.get(promise).filter(|own| own.unless.is_empty())?;
+    let is_strict = |own: &&Promise| own.unless.is_empty() || own.excusing_status(&scenario.program).is_some();
+    let promise = scenario.promises.get(promise).filter(is_strict)?;
     let Relation::Outside(index) = exactly_one(promise)? else {
         return None;
     };
