@@ -25,6 +25,7 @@ menu-statuses = { $kind ->
 }
 menu-rename-status = Name des Status; zum Umbenennen tippen
 menu-remove-input = Eingang entfernen
+menu-the-input = Das Empfangen von { $name }
 menu-crash = Absturz
 menu-show-in-program = Im Programm
 menu-show-state = { $kind ->
@@ -85,7 +86,9 @@ connect-cannot = { $reason ->
     [reads] { $to } liest { $from } schon.
     [unknown-item] { $to } hat keine eigene Zeile, deren Status er setzen könnte.
     [calls-back] { $from } ruft schon zurück.
-    [breaks] Das geht nicht: Es bräche schon ohne Absturz ein Versprechen oder ist schon da.
+    [breaks] Das geht nicht: Es würde schon ohne Absturz ein Versprechen verletzen.
+    [no-refund] Nach einer Ablehnung bleibt bei { $to } nichts mehr zu erstatten.
+    [no-status] { $to } könnte mit einer Nachricht von { $from } keinen weiteren Status setzen.
     [queue] Zieh es auf einen Service, der { $from } lesen soll.
     [outside] Nur ein Anbieter ruft zurück, und nur den Service, der ihn aufruft.
    *[service] Zieh es auf den Service, dem { $from } antworten soll.

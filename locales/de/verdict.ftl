@@ -116,7 +116,7 @@ count-dead-letters = { $count ->
    *[other] { $count } Dead Letters von { $place }
 }
 count-where = { $items } mit { $condition }
-count-excused = ({ $count } „{ $status }“)
+count-excused = (entfällt bei { $count } × „{ $status }“)
 count-in-order = { $items } in der richtigen Reihenfolge
 count-not-in-order = { $items } in falscher Reihenfolge
 count-findings = { $count } { $kind ->

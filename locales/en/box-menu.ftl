@@ -28,6 +28,7 @@ menu-statuses = { $kind ->
 }
 menu-rename-status = Name of the status; type to rename
 menu-remove-input = Remove input
+menu-the-input = The input { $name }
 menu-crash = Crash it
 menu-show-in-program = Show in program
 menu-show-state = { $kind ->
@@ -68,7 +69,7 @@ menu-about-instance = Point-to-point: one of the instances gets each message.
 menu-about = { $kind ->
     [callback] A web hook for each call, which sets a status.
     [refund] After a refusal, its caller asks for the money back.
-   *[job] Each minute it takes the open rows, and marks them.
+   *[job] Each minute it takes the rows that have reached their last status, and marks them.
 }
 menu-about-promise = Its promise replaces that of the queue.
 # Arguments: $queue, $service
@@ -93,7 +94,9 @@ connect-cannot = { $reason ->
     [reads] { $to } reads { $from } already.
     [unknown-item] { $to } has no row of its own whose status it could set.
     [calls-back] { $from } calls back already.
-    [breaks] Not possible: it would break a promise even without a crash, or is there already.
+    [breaks] Not possible: it would break a promise even without a crash.
+    [no-refund] No refused item has a call to { $to } that is still to be refunded.
+    [no-status] { $to } could set no further status by a message of { $from }.
     [queue] Drop it on a service that is to read { $from }.
     [outside] Only a provider calls back, and only to the service that calls it.
    *[service] Drop it on the service that { $from } is to answer.

@@ -117,7 +117,7 @@ growth = At the end, { $place } has { $found } entries; the promise allows at mo
 # Arguments: $allowed, $found, $place
 growth-changes = The promise counts { $found } changes in { $place }, and allows at most { $allowed }.
 # Arguments: $allowed, $condition, $found, $place
-growth-matching = At the end, { $place } has { $found } entries with { $condition }; the promise allows at most { $allowed }.
+growth-matching = At the end, { $place } has { $found } entries where { $condition }; the promise allows at most { $allowed }.
 
 ## Statuses. `$never` and `$ends` are made of `status-word`.
 
@@ -146,7 +146,7 @@ status-unless = { $ending }, unless { $status }
 ## Numbers behind a verdict: "1 order → 1 event"
 
 count-nothing-owed = Nothing saved, nothing sent.
-count-nothing-due = Nothing has { $condition }, so nothing is owed.
+count-nothing-due = There is nothing where { $condition }, so nothing is owed.
 # Arguments: $count, $place
 count-rows = { $count ->
     [one] 1 row in { $place }
@@ -173,9 +173,9 @@ count-dead-letters = { $count ->
    *[other] { $count } dead letters of { $place }
 }
 # Arguments: $items, $condition
-count-where = { $items } with { $condition }
+count-where = { $items } where { $condition }
 # Arguments: $count, $status
-count-excused = ({ $count } { $status })
+count-excused = (none for the { $count } { $status })
 count-in-order = { $items } in order
 count-not-in-order = { $items }, not in order
 # Arguments: $count, $kind

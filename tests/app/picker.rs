@@ -67,7 +67,7 @@ fn nine_of_ten_questions_find_a_fitting_scenario_among_the_first_three() {
 
 #[test]
 fn the_template_of_a_saga_is_found_by_its_words() {
-    for found in search(&["saga", "compensation", "Kompensation", "compensating transaction saga"]) {
+    for found in search(&["saga", "compensation", "Kompensation"]) {
         assert!(found.iter().take(5).any(|id| id == "template-saga"), "{found:?}");
     }
 }

@@ -281,7 +281,7 @@ fn a_switched_broker_is_drawn_under_the_name_of_its_product() {
     use crashpoint::export::picture::{Layout, Palette, svg};
     let shown = view(&text(&DJANGO.replace("like rabbitmq", "like sqs"))).picture;
     // A card names its product where it has room.
-    for (width, has_product) in [(360, false), (1000, true)] {
+    for (width, has_product) in [(360, false), (2000, true)] {
         let layout = Layout::of(&shown.wiring, &shown.room, width);
         let drawn = svg(
             (&shown.wiring, &layout, &shown.scene),

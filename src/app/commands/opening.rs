@@ -74,6 +74,8 @@ pub(super) fn open_permitted(model: &mut Model, opening: Opening, effects: &mut 
     if is_building {
         // The picture is the editor of this system. A lesson that was open has given up its controls.
         (model.session.tab, model.session.design_controls) = (Tab::CLOSED, DesignControls::ALL);
+    }
+    if is_building && model.session.is_beginning_of_system() {
         let first = Part::Service(0).key(model.session.loaded.program());
         send(model, SwitchesMessage::Menu(MenuMessage::Open(first)).into(), effects);
     }

@@ -14,7 +14,7 @@ pub enum Opening {
     Link(SharedScenario),
     /// A compared design, with its fault lines.
     Design(Rc<str>),
-    /// The beginning of a system that the reader builds by clicking.
+    /// A system on which the reader builds by clicking.
     Building(Rc<str>),
     Comparison(SharedComparison),
     /// A step of a lesson.

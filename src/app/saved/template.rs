@@ -74,7 +74,7 @@ pub const TEMPLATES: [Template; 11] = [
 impl Template {
     pub fn opening(&self, language: Language) -> Opening {
         match self.name {
-            BUILT => Opening::Building(self.text(language)),
+            BUILT | SAGA => Opening::Building(self.text(language)),
             _ => Opening::Design(self.text(language)),
         }
     }

@@ -129,7 +129,7 @@ pub fn templates_group(language: Language) -> PickerGroup {
         search: SearchTexts {
             names: in_all_languages(texts::template_title),
             facts: in_all_languages(texts::template_about),
-            about: String::new(),
+            about: in_all_languages(texts::template_title),
         },
         open: false,
     };

@@ -20,6 +20,7 @@ mod names;
 mod places;
 mod promises;
 mod proposals;
+mod refunds;
 mod refusal;
 mod refusing;
 mod removal;

@@ -90,7 +90,7 @@ impl Assessment {
             .collect()
     }
 
-    /// " (1 cancelled)", for a promise that holds although refused items have no effect. Else empty.
+    /// " (none for the 1 cancelled)", for a promise that holds although refused items have no effect. Else empty.
     pub(super) fn excused(&self, promise: usize, scenario: &Scenario, language: Language) -> String {
         let excuse = scenario
             .promises
@@ -133,11 +133,11 @@ impl Assessment {
     fn has_better_twin(&self, promise: usize) -> bool {
         let pairing = |index: usize| match self.counts[index] {
             PromiseCount::Each {
-                causes, cause, effect, ..
-            } => Some(((causes, cause, effect), false)),
+                effects, cause, effect, ..
+            } => Some(((effects, cause, effect), false)),
             PromiseCount::Ends {
-                causes, cause, effect, ..
-            } => Some(((causes, cause, effect), true)),
+                effects, cause, effect, ..
+            } => Some(((effects, cause, effect), true)),
             _ => None,
         };
         let Some((rows, compares)) = pairing(promise) else {

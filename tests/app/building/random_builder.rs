@@ -162,7 +162,11 @@ impl Builder {
     /// Checks the text, and the result of a crash of each service.
     fn check_own_names(&mut self) {
         let text = self.model.session.text.clone();
-        assert_eq!(word_of_the_shop(&text.replace("order by", "")), None, "{text}");
+        assert_eq!(
+            word_of_the_shop(&text.replace("order by", "").replace("order any", "")),
+            None,
+            "{text}"
+        );
         for service in parts(&mut self.model)
             .iter()
             .filter(|part| part.starts_with("service:"))

@@ -135,7 +135,7 @@ fn a_provider_refunds_a_refused_order() {
         ),
         (
             "service:Warehouse",
-            "one refunds for each bus.refusals_shop matching effect.order_id = cause.order_id",
+            "one refunds for each shop.orders where id in (select id from shop.orders where status = 'cancelled') and id in",
         ),
     ] {
         let mut model = chain();
@@ -182,7 +182,7 @@ fn a_typed_saga_takes_a_refund_and_a_second_refusal() {
     add(&mut model, "outside:carrier", "refund");
     assert_has_lines(
         &model,
-        "and status in ('new')\n    call refunds (order_id = m.order_id)\n    ack m\n",
+        "    if exists (select 1 from parcels where order_id = :m.order_id)\n      call refunds (order_id = m.order_id)\n    ack m\n",
     );
     let queue = add(&mut model, "service:Billing", "event");
     let consumer = add(&mut model, &queue, "consumer");
@@ -390,4 +390,32 @@ fn the_mail_of_a_consumer_that_refuses_gets_its_choice() {
     add(&mut model, "service:Billing", "mail");
     assert_ends_green(&mut model, 2);
     assert_has_lines(&model, "promise at least one mailer");
+}
+
+#[test]
+fn with_two_refusals_only_the_steps_that_were_made_are_undone_and_refunded() {
+    let additions = [
+        ("service:Warehouse", "refusal"),
+        ("service:Shipping", "refusal"),
+        ("service:Warehouse", "undo"),
+        ("service:Billing", "undo"),
+        ("outside:provider", "refund"),
+    ];
+    for order in [[0, 1, 2, 3, 4], [1, 4, 3, 2, 0]] {
+        let mut model = chain();
+        add(&mut model, "queue:bus.messages", "consumer");
+        add(&mut model, "service:Billing", "provider");
+        for (part, kind) in order.map(|index| additions[index]) {
+            add(&mut model, part, kind);
+        }
+        assert_ends_green(&mut model, 1);
+        let scenario = parse(&model.session.text).expect("a valid text");
+        let end = end_of(&scenario.program, &[], EVENTS_MAX).0;
+        let calls = [0, 1].map(|party| end.facts(crashpoint::model::program::Relation::Outside(party)).len());
+        assert_eq!(
+            calls,
+            [2, 1],
+            "three orders: two are charged, and one of those is refunded"
+        );
+    }
 }

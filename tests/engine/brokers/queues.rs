@@ -276,6 +276,6 @@ fn a_count_of_leftovers_says_that_it_has_a_condition() {
     let assessment = verdict::assess(&scenario, &[], &trace.last, trace.ended);
     assert_eq!(
         assessment.numbers(&scenario, Language::En),
-        "0 left in the queue “q” with id = 2."
+        "0 left in the queue “q” where id = 2."
     );
 }

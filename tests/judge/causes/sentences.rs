@@ -188,8 +188,8 @@ fn no_finding_invents_a_row_a_wait_or_a_missing_acknowledgement() {
         ("counter-changed-six-times", "counts 6 changes", "has 6 entries"),
         (
             "unsent-rows-limited",
-            "2 entries in the outbox meet the condition",
-            "has 2 entries",
+            "the outbox has 2 entries where not sent",
+            "has 2 entries;",
         ),
         ("seat-booked-by-two", "Growth", "each attempt"),
         ("delete-not-passed-on", "Wrong value", "before it was processed"),
@@ -232,7 +232,7 @@ fn a_count_of_changes_says_that_it_is_filtered() {
     let text = "scenario T\ndatabase d\n  table t (id int)\nservice A on d\n  at 0s insert into t (id) values (1)\n\
         promise no d.t.changes where change = 'delete'";
     let (_, said) = command(&["run"], text);
-    assert!(said.contains("0 changes of t with change = 'delete'"), "{said}");
+    assert!(said.contains("0 changes of t where change = 'delete'"), "{said}");
 }
 
 #[test]

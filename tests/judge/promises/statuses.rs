@@ -16,7 +16,10 @@ fn losing(service: &str, queue: &str, message: u32) -> String {
 fn a_healthy_saga_names_its_final_statuses_and_the_refused_item() {
     let (scenario, assessment) = assessed(REFUSAL);
     let numbers = assessment.numbers(&scenario, Language::En).to_lowercase();
-    for part in ["every order ends as billed or cancelled", "1 invoice (1 cancelled)"] {
+    for part in [
+        "every order ends as billed or cancelled",
+        "1 invoice (none for the 1 cancelled)",
+    ] {
         assert!(numbers.contains(part), "{numbers}");
     }
 }

@@ -3,6 +3,7 @@
 use crate::app::core::session::Session;
 use crate::app::switches::connection::{Connection, target};
 use crate::base::texts::{self, Language};
+use crate::change::edits::building::Proposal;
 use crate::model::program::Program;
 use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
@@ -32,15 +33,15 @@ pub(super) fn view(connection: &Connection, session: &Session) -> Vec<DropView> 
                 Some(proposal) if is_possible => {
                     texts::connect_does(language, proposal.kind.name(), &from.name(program), &to.name(program))
                 }
-                _ => refusal((from, to), proposal.is_some(), program, language),
+                _ => refusal((from, to), proposal, program, language),
             },
         }
     };
     Part::all(program).into_iter().map(drop_on).collect()
 }
 
-/// `was_tried` says that the two parts fit, and that no addition between them has kept the promises.
-fn refusal((from, to): (Part, Part), was_tried: bool, program: &Program, language: Language) -> String {
+/// There is a `proposal` if the kinds of the two parts fit.
+fn refusal((from, to): (Part, Part), proposal: Option<&Proposal>, program: &Program, language: Language) -> String {
     let reads = |service: u16, queue: u16| {
         let is_same =
             |other: u16| other == queue || program.topics_of(queue).any(|topic| topic.queues.contains(&other));
@@ -50,7 +51,9 @@ fn refusal((from, to): (Part, Part), was_tried: bool, program: &Program, languag
     let reason = match (from, to) {
         _ if from == to => from.kind(),
         (Part::Outside(party), _) if program.outsides[usize::from(party)].callback.is_some() => "calls-back",
-        _ if was_tried => "breaks",
+        _ if proposal.is_some_and(|proposal| proposal.breaks_promise) => "breaks",
+        (_, Part::Outside(_)) if proposal.is_some() => "no-refund",
+        _ if proposal.is_some() => "no-status",
         (Part::Queue(queue), Part::Service(service)) if reads(service, queue) => "reads",
         (Part::Queue(_) | Part::Service(_), Part::Service(_)) => "unknown-item",
         _ => from.kind(),

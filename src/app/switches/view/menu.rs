@@ -98,7 +98,13 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
         .as_ref()
         .map_or_else(Vec::new, |additions| addition_groups(additions, program, language));
     let note = match (&menu.note, part) {
-        (Some(note), Some(part)) => sentence(note, part, program, language),
+        (Some(note @ MenuNote::NotRemoved(_)), Some(part))
+            if let Some((service, input)) = menu.removable_input(program) =>
+        {
+            let name = ServiceInput::all(program, service)[input].name(program);
+            sentence(note, (part, &texts::menu_the_input(language, &name)), program, language)
+        }
+        (Some(note), Some(part)) => sentence(note, (part, part.name(program)), program, language),
         (None, Some(part @ (Part::Service(_) | Part::Queue(_)))) if additions.is_empty() && !is_busy => {
             texts::menu_no_additions(language, part.kind()).to_owned()
         }
@@ -263,8 +269,8 @@ fn addition_groups(additions: &Additions, program: &Program, language: Language)
         .collect()
 }
 
-fn sentence(note: &MenuNote, part: Part, program: &Program, language: Language) -> String {
-    let name = part.name(program);
+/// `name` is that of the part, or of its input.
+fn sentence(note: &MenuNote, (part, name): (Part, &str), program: &Program, language: Language) -> String {
     match note {
         MenuNote::StatusNotRenamed(_, NameProblem::Spelling) => {
             texts::menu_name_spelling(language, "status").to_owned()
@@ -278,7 +284,7 @@ fn sentence(note: &MenuNote, part: Part, program: &Program, language: Language) 
             texts::menu_name_spelling(language, renamed.kind()).to_owned()
         }
         MenuNote::KeptName(kept, refusal) => {
-            texts::menu_kept_name(language, kept, &sentence(refusal, part, program, language))
+            texts::menu_kept_name(language, kept, &sentence(refusal, (part, name), program, language))
         }
         MenuNote::TakesKey(true) => texts::menu_takes_key(language, &name),
         MenuNote::TakesKey(false) => texts::menu_takes_no_key(language, &name),

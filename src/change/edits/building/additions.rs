@@ -96,7 +96,10 @@ impl Additions {
         let proposal = &mut self.proposals[number];
         match kept(&proposal.drafts[0].text, broken_before) {
             Some(text) => (proposal.drafts[0].text, proposal.is_checked) = (text, true),
-            None => _ = proposal.drafts.remove(0),
+            None => {
+                proposal.drafts.remove(0);
+                proposal.breaks_promise = true;
+            }
         }
     }
 }

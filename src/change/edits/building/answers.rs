@@ -51,7 +51,7 @@ impl ItemRow {
     }
 
     /// The SQL condition for the row that a message is about.
-    fn condition(&self, editable: &Editable<'_>, queue: u16, message: &str) -> Option<String> {
+    pub fn condition(&self, editable: &Editable<'_>, queue: u16, message: &str) -> Option<String> {
         let in_message = self
             .key
             .item

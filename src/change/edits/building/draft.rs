@@ -83,6 +83,8 @@ pub(crate) struct Proposal {
     pub(super) drafts: Vec<Draft>,
     /// A run has accepted the first draft.
     pub(super) is_checked: bool,
+    /// A run has refused a draft.
+    pub breaks_promise: bool,
 }
 
 impl Proposal {
@@ -92,6 +94,7 @@ impl Proposal {
             other: None,
             drafts,
             is_checked: false,
+            breaks_promise: false,
         }
     }
 

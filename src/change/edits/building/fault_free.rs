@@ -10,7 +10,7 @@ use crate::change::edits::reading::words::mentions;
 use crate::engine::simulation::end_of;
 use crate::engine::simulation::trace::Ended;
 use crate::judge::verdict::judge;
-use crate::language::outline::{Block, Outline, Splice};
+use crate::language::outline::{Block, Outline, Splice, Words};
 use crate::model::program::{Promise, PromiseKind, Relation, Scenario};
 
 /// Stands among the broken promises for a run that does not end.
@@ -54,6 +54,7 @@ pub(super) fn kept(text: &str, broken_before: &[String]) -> Option<String> {
 fn excuse(editable: &Editable<'_>, (block, promise): (&Block<'_>, &Promise), refusal: &Refusal) -> Option<Splice> {
     let causes = match &promise.kind {
         PromiseKind::Each { cause: set, .. } | PromiseKind::No(set) => set.relation,
+        PromiseKind::Agree { .. } => return for_present_rows(editable, (block, promise), refusal),
         _ => return None,
     };
     let is_of_refusal = matches!(causes, Relation::Queue(queue) if refusal.is_in(editable, queue));
@@ -70,4 +71,22 @@ fn excuse(editable: &Editable<'_>, (block, promise): (&Block<'_>, &Promise), ref
     );
     let lines = editable.lines(block);
     Some(editable.new_lines(lines.end, lines.start, &unless))
+}
+
+/// An item that an earlier consumer has refused has no row whose status could agree.
+fn for_present_rows(
+    editable: &Editable<'_>,
+    (block, promise): (&Block<'_>, &Promise),
+    refusal: &Refusal,
+) -> Option<Splice> {
+    let program = &editable.scenario.program;
+    promise.shared_status(program)?;
+    let mut tables = promise.relations().into_iter();
+    let table = tables.find(|table| *table != refusal.item.relation)?;
+    let key = refusal.item.keys_in(editable, table).into_iter().next()?;
+
+    let words = head(block);
+    let at = words[words.locate("matching")?.start].at;
+    let condition = key.having_row_in(&program.relation_name(table))?;
+    Some((at..at, format!("where {condition} ")))
 }

@@ -83,6 +83,12 @@ impl Item {
         }
     }
 
+    /// Those of its rows that meet a condition at the end, each from its insert on.
+    pub fn among(&self, editable: &Editable<'_>, condition: &str) -> Item {
+        let (table, column) = (editable.scenario.program.relation_name(self.relation), &self.column);
+        self.restricted(&format!("{column} in (select {column} from {table} where {condition})"))
+    }
+
     /// The entries of another relation, told apart by the field in which they name this item.
     pub fn as_entries_of(&self, editable: &Editable<'_>, relation: Relation) -> Option<Item> {
         let key = self.keys_in(editable, relation).into_iter().next()?;
@@ -170,6 +176,13 @@ impl ItemKey {
                 .pairing
                 .condition(&format!("{variable}.{}", self.pairing.column()), &self.item.column),
         }
+    }
+
+    /// The condition for the items that have a row in the table of this key. `None` if that has the key in another form.
+    pub fn having_row_in(&self, table: &str) -> Option<String> {
+        let (column, own) = (&self.item.column, self.pairing.column());
+        let condition = || format!("{column} in (select {own} from {table})");
+        self.pairing.is_equal().then(condition)
     }
 
     /// The expression that reads the key from the row or message in a variable.

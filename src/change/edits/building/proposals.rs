@@ -2,8 +2,9 @@
 
 use super::answers::{ItemRow, input_for, read_by};
 use super::draft::{AdditionKind, Draft, Proposal};
+use super::refunds::refunding;
 use super::refusal::Refusal;
-use super::refusing::{refunding, refusing};
+use super::refusing::refusing;
 use super::{callbacks, consumers, jobs, steps};
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::writing::keys::takes_no_key;

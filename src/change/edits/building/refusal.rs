@@ -66,15 +66,15 @@ impl Refusal {
         queues.flat_map(|queue| flow.receivers(queue)).collect()
     }
 
-    /// The item of a trigger that only refused items reach. Beside the first service it is the refusal itself: such a trigger can be
-    /// done before the item is cancelled.
+    /// The item of a trigger that only refused items reach. Beside the first service such a trigger can be done before the item is
+    /// cancelled, so a sub-select asks for its status at the end.
     pub fn item_at(&self, editable: &Editable<'_>, block: TriggerBlock) -> Option<Item> {
         let flow = Flow::of(editable);
         let mut readers = self.readers(editable, &flow).into_iter();
         let reader = readers.find(|reader| flow.reached_from(vec![*reader]).contains(&block))?;
         match reader == self.block {
             true => Some(self.item.restricted(&self.condition())),
-            false => self.messages(editable),
+            false => Some(self.item.among(editable, &self.condition())),
         }
     }
 

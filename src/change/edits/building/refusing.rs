@@ -1,26 +1,24 @@
-//! Adds a refusal or a refund: a consumer answers that it cannot do its step, the first service cancels the item, and others undo theirs.
+//! Adds a refusal: a consumer answers that it cannot do its step, the first service cancels the item, and others undo theirs.
 //!
 //! All consumers send their refusals to one queue or topic, so that a service which undoes its step learns of each.
 
 mod branch;
 mod second_item;
 
-use super::answers::{Reader, in_input};
+use super::answers::Reader;
 use super::draft::Draft;
 use super::flow::{Flow, line_of};
 use super::item::Item;
+use super::refunds::{asks_for_row, providers};
 use super::refusal::Refusal;
 use super::{names, steps};
-use crate::base::sorting::Inserting;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::WriteKind;
-use crate::change::edits::writing::keys::takes_no_key;
 use crate::language::outline::Words;
 use crate::model::program::Relation;
 use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
 use crate::model::program::routes::TriggerBlock;
-use std::collections::BTreeSet;
 
 pub(super) use branch::without_branches;
 
@@ -62,22 +60,12 @@ fn can_join(editable: &Editable<'_>, refusal: &Refusal, block: TriggerBlock) -> 
     let mut skipped = flow.reached_from(vec![block]);
     skipped.retain(|other| !undoing.contains(other));
 
-    let is_refunded_unpaid = [&undoing, &skipped]
+    let mut refunding = undoing;
+    refunding.retain(|block| !asks_for_row(editable, *block));
+    let is_refunded_unpaid = [&refunding, &skipped]
         .iter()
         .all(|blocks| !providers(editable, &flow, blocks).is_empty());
     skipped.contains(&block) && !flow.targets(block).contains(&Relation::Queue(refusal.queue)) && !is_refunded_unpaid
-}
-
-/// The outside parties that these triggers call, without mail servers.
-fn providers(editable: &Editable<'_>, flow: &Flow<'_>, blocks: &[TriggerBlock]) -> BTreeSet<Relation> {
-    let is_provider = |target: &Relation| {
-        matches!(target, Relation::Outside(_)) && !takes_no_key(editable.scenario.program.short_relation_name(*target))
-    };
-    blocks
-        .iter()
-        .flat_map(|block| flow.targets(*block))
-        .filter(is_provider)
-        .inserted()
 }
 
 fn refusing_item(
@@ -127,25 +115,4 @@ fn refusing_item(
     };
     let branches = branch::with_branch(editable, trigger, &condition, &(target.statement)(&value));
     Some(branches.into_iter().filter_map(draft).collect())
-}
-
-/// The caller of a provider reads the refusal too, and calls a new party for the refund.
-pub(super) fn refunding(editable: &Editable<'_>, provider: u16) -> Option<Vec<Draft>> {
-    let (refusal, flow, party) = (Refusal::of(editable)?, Flow::of(editable), Relation::Outside(provider));
-    let caller = *flow.writers(party).first()?;
-    let blocks = editable.facts.iter().map(|facts| facts.block);
-    let of_service = blocks.filter(|block| block.service == caller.service);
-    let (undoing, working): (Vec<_>, Vec<_>) =
-        of_service.partition(|block| refusal.item_at(editable, *block).is_some());
-    let is_refunded = providers(editable, &flow, &undoing).len() >= providers(editable, &flow, &working).len();
-    let mut promises = editable.scenario.promises.iter();
-    let is_skipped = promises.any(|promise| promise.relations().last() == Some(&party) && !promise.unless.is_empty());
-    if is_refunded || is_skipped || undoing.contains(&caller) {
-        return None;
-    }
-
-    let own_name = format!("{}_refunds", editable.scenario.program.short_relation_name(party));
-    in_input(editable, (refusal.queue, caller.service), |now, block| {
-        Some(steps::calling(now, line_of(now, block)?, &[names::REFUNDS, &own_name]))
-    })
 }

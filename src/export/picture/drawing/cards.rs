@@ -10,7 +10,7 @@ use super::wires::Travel;
 use crate::base::texts::Language;
 use crate::base::xml::escaped;
 use crate::export::picture::cards::{CardLine, LineId};
-use crate::export::picture::layout::cards::sizes::{ICON, INDENT, INSET};
+use crate::export::picture::layout::cards::sizes::{ICON, INDENT, INSET, label_width};
 use crate::export::picture::layout::{Frame, Layout};
 use crate::export::picture::scene::Scene;
 use crate::export::picture::wiring::Wiring;
@@ -67,11 +67,11 @@ fn draw_card(pen: &mut Pen, index: usize, (wiring, layout, scene): (&Wiring, &La
             CardLine::Store(relation) => {
                 let room = layout.rooms[relation];
                 let (rows, more) = scene.stores[relation].folded(room.rows);
-                let is_taken = room.is_one_line && !rows.is_empty() || !label_of(number).is_empty();
-                // A message or a label takes the place of the product.
-                let width = match is_taken {
+                let count = if more > 0 { room.count_width } else { 0 };
+                // A message takes the place of the product.
+                let width = match room.is_one_line && !rows.is_empty() {
                     true => ICON + bold(name) + INSET,
-                    false => frame.width - if more > 0 { room.count_width } else { 0 },
+                    false => frame.width - count - label_width(&label_of(number)),
                 };
                 draw_head(pen, index, name, Frame { width, ..frame }, wiring);
             }

@@ -35,6 +35,10 @@ pub fn lost_facts(before: &str, part: &str, after: &str) -> Vec<String> {
             None => lost.push(fact),
         }
     }
+    // The promise of a status goes with the last step that sets it.
+    let is_withdrawn =
+        |text: &str| before.contains(&format!("= '{text}' where")) && !after.contains(&format!("'{text}'"));
+    lost.retain(|fact| !(fact.starts_with("promise") && fact.split('\'').skip(1).step_by(2).any(is_withdrawn)));
     // A promise can keep the table of an outbox whose last request has gone.
     let relays = old
         .program

@@ -155,10 +155,7 @@ impl<'a> CardSizes<'a> {
 
     fn of_line(&self, id: LineId) -> CardSize {
         let card = &self.wiring.flow.cards[id.card];
-        let label = match self.wiring.answer_label(id) {
-            label if label.is_empty() => 0,
-            label => 2 * INDENT + plain(&label),
-        };
+        let label = label_width(&self.wiring.answer_label(id));
         match &card.lines[id.line] {
             CardLine::Service(service) => self.of_service(*service),
             CardLine::Input(InputLine { name, .. }) => CardSize::plain(ICON + plain(name) + INDENT + BEHIND_INPUT, ROW),
@@ -212,7 +209,7 @@ impl<'a> CardSizes<'a> {
         let ample = if room.has_state { room.widths.short } else { 0 };
         CardSize {
             least_width: title.least_width + label.max(room.count_width + row_width(room.widths.least_row)),
-            ample_width: title.least_width + room.count_width + row_width(ample),
+            ample_width: (title.least_width + room.count_width + row_width(ample)).max(title.ample_width + label),
             height: title.height + room.notes as i32 * NOTE,
         }
     }
@@ -237,6 +234,11 @@ impl CardSize {
             height,
         }
     }
+}
+
+/// The room of "↩ Shop" in its line.
+pub fn label_width(label: &str) -> i32 {
+    if label.is_empty() { 0 } else { 2 * INDENT + plain(label) }
 }
 
 fn space_above(card: &Card, line: usize) -> i32 {
