@@ -34,7 +34,7 @@ template-title = { $name ->
     [orders] Bestellungen, Kafka, Zahlungsanbieter
     [jobs] Registrierung, Job-Queue, Mail
     [ledger] Webhook, SQS, Inbox, Worker
-    [saga] Saga mit Ablehnung und Kompensation
+    [saga] Saga mit Kompensation
     [outbox] Outbox
     [inbox] Inbox
     [workers] Queue mit zwei Workern

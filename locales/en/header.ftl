@@ -38,7 +38,7 @@ template-title = { $name ->
     [orders] Orders, Kafka, payment provider
     [jobs] Sign-up, job queue, mail
     [ledger] Web hook, SQS, inbox, worker
-    [saga] Saga with refusal and compensation
+    [saga] Saga with compensation
     [outbox] Outbox
     [inbox] Inbox
     [workers] Queue with two workers

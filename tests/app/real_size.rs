@@ -279,7 +279,7 @@ fn fix_it_makes_each_whole_template_hold() {
 #[test]
 fn a_switched_broker_is_drawn_under_the_name_of_its_product() {
     use crashpoint::export::picture::{Layout, Palette, svg};
-    let shown = view(&text(&DJANGO.replace("like rabbitmq", "like sqs"))).picture;
+    let shown = view(&text(&DJANGO.replace("like rabbitmq", "like kafka"))).picture;
     // A card names its product where it has room.
     for (width, has_product) in [(360, false), (2000, true)] {
         let layout = Layout::of(&shown.wiring, &shown.room, width);
@@ -289,7 +289,7 @@ fn a_switched_broker_is_drawn_under_the_name_of_its_product() {
             Palette::Page,
             Language::En,
         );
-        assert_eq!(drawn.contains("SQS"), has_product, "{width}");
+        assert_eq!(drawn.contains("Kafka"), has_product, "{width}");
         assert!(!drawn.contains("rabbitmq"), "{width}");
     }
 }

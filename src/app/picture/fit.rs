@@ -3,6 +3,9 @@
 use super::view::PictureView;
 use crate::export::picture::{Layout, SMALLEST_CARDS_PERCENT, SMALLEST_PERCENT};
 
+/// The width of the menu of a box, with the space around it.
+const MENU_ROOM: i32 = 440;
+
 /// The type is 8 pixels high. That is worth it only if the picture is then whole.
 const WHOLE_PERCENT: i32 = 66;
 
@@ -37,7 +40,7 @@ pub fn wanted_height(picture: &PictureView, width: i32) -> i32 {
 /// A page that scrolls gives no `height`.
 pub fn layout(picture: &PictureView, width: i32, height: Option<i32>) -> Layout {
     if has_cards(picture) {
-        return Layout::within(&picture.wiring, &picture.room, width, height.unwrap_or(0));
+        return cards(picture, width, height);
     }
 
     let whole = Layout::of(&picture.wiring, &picture.room, width);
@@ -45,6 +48,18 @@ pub fn layout(picture: &PictureView, width: i32, height: Option<i32>) -> Layout 
         Some(height) => Layout::within(&picture.wiring, &picture.room, width, height),
         None => whole,
     }
+}
+
+/// A few cards leave the right side free. The menu of the last one would else cover the others.
+fn cards(picture: &PictureView, width: i32, height: Option<i32>) -> Layout {
+    let within = |width| Layout::within(&picture.wiring, &picture.room, width, height.unwrap_or(0));
+    let (centred, beside_menu) = (within(width), width - MENU_ROOM);
+    if !picture.is_own || height.is_none() || centred.width_of_boxes() > beside_menu {
+        return centred;
+    }
+    let mut layout = within(beside_menu);
+    layout.width = width;
+    layout
 }
 
 /// Cards and a zigzag are drawn smaller if they are a little too large for their room, and else scroll.

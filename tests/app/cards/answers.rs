@@ -36,7 +36,10 @@ fn a_card_stands_behind_the_queue_that_first_gives_it_work() {
 #[test]
 fn an_answer_names_its_reader_and_has_no_wire() {
     let drawn = drawn(&text(GRACE_PERIOD));
-    assert_eq!(texts_of(&drawn, "queue:bus.stock_result"), "4 stock_result ↩ Ordering");
+    assert_eq!(
+        texts_of(&drawn, "queue:bus.stock_result"),
+        "4 stock_result RabbitMQ ↩ Ordering"
+    );
     let inputs = [0, 1, 2, 3].map(|input| texts_of(&drawn, &format!("service:Ordering/{input}")));
     assert_eq!(inputs, ["save", "2 grace_over", "4 stock_result", "6 payment_result"]);
     assert_eq!(texts_of(&drawn, "table:ordering.orders"), "orders 1001 paid");

@@ -108,8 +108,8 @@ fn the_same_system_is_built_and_a_part_renamed_by_keys() {
 #[test]
 fn the_title_and_both_names_of_a_new_consumer_are_typed_over_and_its_menu_leaves_its_steps_in_sight() {
     const TITLE: &str = "document.querySelector('.scenario-title').innerText";
-    const IS_BELOW_STEPS: &str = "document.querySelector('.box-menu').getBoundingClientRect().top
-        >= document.querySelector('[data-lane=Warehouse] .lane-name').getBoundingClientRect().bottom";
+    const LEAVES_WORK_IN_SIGHT: &str = "((menu, step) => menu.top >= step.bottom || menu.left >= step.right)
+        (...['.box-menu', '[data-lane=Warehouse] .block'].map((part) => document.querySelector(part).getBoundingClientRect()))";
     with_page(async |page| {
         page.resize(1366, 680).await;
         page.open("").await;
@@ -120,7 +120,7 @@ fn the_title_and_both_names_of_a_new_consumer_are_typed_over_and_its_menu_leaves
             page.click(&format!("[data-add={addition}]")).await;
         }
         menu_opens(page, "Warehouse, service").await;
-        page.becomes(IS_BELOW_STEPS, true).await;
+        page.becomes(LEAVES_WORK_IN_SIGHT, true).await;
         page.type_text("Mail Worker").await;
         page.keys(&["Tab"]).await;
         page.type_text("mails\n").await;

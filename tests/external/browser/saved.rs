@@ -68,10 +68,10 @@ fn a_new_scenario_begins_with_a_template() {
     with_page(async |page| {
         page.open("").await;
         page.click(".header-new").await;
-        page.becomes("document.querySelectorAll('.own-templates .preset').length", 10)
+        page.becomes("document.querySelectorAll('.own-templates .preset').length", 11)
             .await;
         page.screenshot("new").await;
-        page.click(".own-templates li:nth-child(7) .preset").await;
+        page.click(".own-templates li:nth-child(8) .preset").await;
         page.becomes("document.querySelector('.scenario-title').innerText", "Pay and publish")
             .await;
         page.becomes("document.title.startsWith('Lost: Pay and publish')", true)
@@ -114,7 +114,7 @@ fn nothing_is_sent_while_scenarios_are_made_opened_and_saved() {
         page.click(".header-new").await;
         page.wait_for_text(".own-templates", "Nothing leaves your browser.")
             .await;
-        page.click(".own-templates li:nth-child(4) .preset").await;
+        page.click(".own-templates li:nth-child(5) .preset").await;
         page.becomes(TITLE, "Outbox").await;
         page.paste("scenario mine\n  title en \"Secret flow\"\n").await;
         page.becomes(TITLE, "Secret flow").await;

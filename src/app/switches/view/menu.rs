@@ -102,9 +102,9 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
             if let Some((service, input)) = menu.removable_input(program) =>
         {
             let name = ServiceInput::all(program, service)[input].name(program);
-            sentence(note, (part, &texts::menu_the_input(language, &name)), program, language)
+            sentence(note, (part, &texts::menu_the_input(language, &name)), language)
         }
-        (Some(note), Some(part)) => sentence(note, (part, part.name(program)), program, language),
+        (Some(note), Some(part)) => sentence(note, (part, part.name(program)), language),
         (None, Some(part @ (Part::Service(_) | Part::Queue(_)))) if additions.is_empty() && !is_busy => {
             texts::menu_no_additions(language, part.kind()).to_owned()
         }
@@ -270,7 +270,7 @@ fn addition_groups(additions: &Additions, program: &Program, language: Language)
 }
 
 /// `name` is that of the part, or of its input.
-fn sentence(note: &MenuNote, (part, name): (Part, &str), program: &Program, language: Language) -> String {
+fn sentence(note: &MenuNote, (part, name): (Part, &str), language: Language) -> String {
     match note {
         MenuNote::StatusNotRenamed(_, NameProblem::Spelling) => {
             texts::menu_name_spelling(language, "status").to_owned()
@@ -284,7 +284,7 @@ fn sentence(note: &MenuNote, (part, name): (Part, &str), program: &Program, lang
             texts::menu_name_spelling(language, renamed.kind()).to_owned()
         }
         MenuNote::KeptName(kept, refusal) => {
-            texts::menu_kept_name(language, kept, &sentence(refusal, (part, name), program, language))
+            texts::menu_kept_name(language, kept, &sentence(refusal, (part, name), language))
         }
         MenuNote::TakesKey(true) => texts::menu_takes_key(language, &name),
         MenuNote::TakesKey(false) => texts::menu_takes_no_key(language, &name),

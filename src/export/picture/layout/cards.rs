@@ -192,6 +192,13 @@ fn place_down(flow: &CardFlow, number: usize, nodes: &mut [PlacedNode], (top, bo
 }
 
 impl Layout {
+    /// From the left edge of the first box to the right edge of the last.
+    pub(crate) fn width_of_boxes(&self) -> i32 {
+        let frames = || self.nodes.iter().map(|node| node.frame);
+        let left = frames().map(|frame| frame.x).min().unwrap_or(0);
+        frames().map(|frame| frame.right()).max().unwrap_or(0) - left
+    }
+
     /// True for a table that is only counted, with the other unused ones of its card.
     pub(in crate::export::picture) fn is_folded(&self, line: &CardLine) -> bool {
         line.relation().is_some_and(|relation| self.rows(relation) == 0)
