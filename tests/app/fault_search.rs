@@ -399,7 +399,7 @@ fn a_new_scenario_opens_with_its_program_and_without_the_old_result() {
     only(&mut model, &[FaultFilter::CRASH]);
     run_to_the_end(&mut model, FaultSearchMessage::Begin);
     assert_ne!(shown(&model).answer, "");
-    update(&mut model, crashpoint::app::saved::SavedMessage::New(4));
+    update(&mut model, crashpoint::app::saved::SavedMessage::New(5));
     assert_eq!(model.session.tab, crashpoint::app::editor::TAB);
     update(&mut model, Command::SelectTab(TAB));
     assert_eq!(shown(&model).answer, "");

@@ -221,7 +221,7 @@ fn the_program_opens_by_itself_for_own_texts_and_exercises_only() {
     let pasted = saved::SavedMessage::OpenFiles(vec!["scenario mine\n".to_owned()]);
     let exercise = Command::Open(Opening::Preset("faulty-line".into()));
     for opening in [
-        PageMessage::from(saved::SavedMessage::New(4)),
+        PageMessage::from(saved::SavedMessage::New(5)),
         pasted.into(),
         exercise.into(),
     ] {
