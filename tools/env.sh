@@ -20,9 +20,11 @@ case $TOOLS in /* | ?:*) ;; *) TOOLS=$PWD/$TOOLS ;; esac
 TRUNK_ROOT=$TOOLS/trunk-$TRUNK_VERSION
 BINDGEN_ROOT=$TOOLS/wasm-bindgen-$BINDGEN_VERSION
 export CRASHPOINT_BINARYEN=$TOOLS/binaryen-$BINARYEN_VERSION
-AXE_VERSION=4.14.1
+NODE_VERSION=26
+JAVA_VERSION=25
+AXE_VERSION=4.14.2
 export CRASHPOINT_AXE=$TOOLS/axe-core-$AXE_VERSION
-MERMAID_VERSION=11.17.2
+MERMAID_VERSION=13.0.0
 export CRASHPOINT_MERMAID=$TOOLS/mermaid-$MERMAID_VERSION
 SHELLCHECK_VERSION=0.11.0
 SHELLCHECK_ROOT=$TOOLS/shellcheck-$SHELLCHECK_VERSION
@@ -38,7 +40,7 @@ JARS_ROOT=$TOOLS/jars-${POM_CHECKSUM%% *}
 POM_CHECKSUM=$({ cat tests/external/conformance/applications/*/pom.xml | cksum; } 2>/dev/null || true)
 export CRASHPOINT_LIBRARIES=$TOOLS/libraries-${POM_CHECKSUM%% *}
 export CRASHPOINT_CLASSPATH="$PWD/target/java:$JARS_ROOT/*"
-PATH=$TRUNK_ROOT/bin:$BINDGEN_ROOT/bin:$CRASHPOINT_BINARYEN/node_modules/.bin:$SHELLCHECK_ROOT/bin:$TOOLS/nodejs/bin:$TOOLS/firefox/bin:$PATH
+PATH=$TRUNK_ROOT/bin:$BINDGEN_ROOT/bin:$CRASHPOINT_BINARYEN/node_modules/.bin:$SHELLCHECK_ROOT/bin:$TOOLS/nodejs/bin:$TOOLS/openjdk/bin:$TOOLS/firefox/bin:$PATH
 export PATH
 
 # On a Mac, a browser is not on the PATH.

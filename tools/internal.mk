@@ -88,7 +88,7 @@ build-program: tools-cargo
 	cargo test -q --locked --no-run --test determinism
 
 # The compiler is also the linter of the Java code.
-JAVAC := javac -Xlint:all -Xdoclint:all,-missing -Werror -proc:none
+JAVAC := javac --release 25 -Xlint:all -Xdoclint:all,-missing -Werror -proc:none
 CONFORMANCE_SOURCES := tests/external/conformance
 build-java: tools-java $(if $(filter --libraries,$(CONFORMANCE)),build-java-applications)
 	rm -rf target/java && mkdir -p target/java

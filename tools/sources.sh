@@ -6,6 +6,7 @@
 #   below          if set, a later version that is installed already will do, up to but not including this one
 #   crate          its package on crates.io
 #   commands       the programs that it must bring, separated by spaces
+#   companions     further programs of its conda package, which have versions of their own
 #   root           its folder; `$root/bin` is on the PATH
 #   archive        address of the makers' archive for this machine, or nothing
 #   checksum       suffix of the file with the archive's SHA-256
@@ -112,7 +113,7 @@ from_conda() {
         from_host "$CONDA_FORGE" "$program" create --yes --prefix "$folder" --override-channels --channel conda-forge "$package" || return
     fi
     mkdir -p "$root/bin"
-    for command in $commands; do ln -s "$folder/bin/$command" "$root/bin/$command"; done
+    for command in $commands ${companions:-}; do ln -s "$folder/bin/$command" "$root/bin/$command"; done
 }
 
 # Also writes to the terminal, which is descriptor 3. With little optimisation the build takes a third of the time.

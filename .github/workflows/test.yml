@@ -24,7 +24,7 @@ jobs:
         name: ${{ fromJSON(inputs.jobs || '["native", "linters", "browser", "release", "servers"]') }}
     # The conformance tests are written for the servers of Debian 12. As root, tools/setup installs them.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size=2g
     env:
       CRASHPOINT_TOOLS: /opt/crashpoint
@@ -32,7 +32,12 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
+      - uses: actions/setup-java@v5
+        if: matrix.name == 'servers'
+        with:
+          distribution: temurin
+          java-version: 25
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ matrix.name }}

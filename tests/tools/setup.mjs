@@ -37,11 +37,11 @@ for (const [name, programs, host, sources] of CASES) {
 }
 
 test('an announcement names each missing tool once, and installs nothing', async (context) => {
-  const root = { id: 'echo 0', 'apt-get': 'mkdir "$CRASHPOINT_TOOLS"' };
+  const root = { id: 'echo 0', 'apt-get': 'mkdir "$CRASHPOINT_TOOLS"', conda: CONDA };
   const { setUp, tools, requests } = await machine(context, root, releaseHost());
   const { failed, log } = await setUp(['--announce', 'page', 'release', 'conformance', 'diagrams']);
   assert.equal(failed, false, log);
-  for (const name of [`trunk ${TRUNK}, into`, `wasm-bindgen-cli ${BINDGEN}, into`, 'machine: chromium', 'machine: nodejs', '  mermaid ']) {
+  for (const name of [`trunk ${TRUNK}, into`, `wasm-bindgen-cli ${BINDGEN}, into`, 'machine: chromium', '  nodejs 26, into', '  mermaid ']) {
     assert.equal(log.split(name).length, 2, `${name} in ${log}`);
   }
   assert.deepEqual([existsSync(tools), requests], [false, []]);
@@ -54,6 +54,14 @@ test('the job of `make test` installs nothing, even as root', async (context) =>
   const { setUp, tools } = await machine(context, { id: 'echo 0', 'apt-get': installs, cargo: installs, rustup: installs, rustc: `echo rustc ${RUST}.0` }, releaseHost());
   assert.deepEqual([await setUp(['cargo']), existsSync(tools)], [{ failed: false, log: '', sources: [] }, false]);
 });
+
+for (const [job, programs, needed] of [['binaryen', { node: 'echo v20.19.0' }, 'node, version 26'], ['java', { java: 'echo openjdk 17.0.1', javac: 'echo javac 17.0.1' }, 'javac, version 25']]) {
+  test(`the job ${job} refuses a runtime that is too old`, async (context) => {
+    const { setUp } = await machine(context, programs, EMPTY_HOST);
+    const { failed, log } = await setUp([job]);
+    assert.deepEqual([failed, log.includes(`${needed} or later`)], [true, true], log);
+  });
+}
 
 test("a Mac's Chrome is found, unless CHROME names another browser", (context) => {
   const home = mkdtempSync(join(tmpdir(), 'crashpoint-'));
@@ -90,7 +98,7 @@ const DOWNLOADS = [
 ];
 
 for (const [job, program, folder] of DOWNLOADS) {
-  const programs = (calls) => ({ node: 'echo 20', npm: 'echo 10', java: '', javac: '', [program]: `[ "$1" != --version ] || exit 0\n${stalling(calls, folder)}` });
+  const programs = (calls) => ({ node: 'echo v26.1.0', npm: 'echo 11', java: 'echo openjdk 25', javac: 'echo javac 25', [program]: `[ "$1" != --version ] || exit 0\n${stalling(calls, folder)}` });
 
   test(`${program} starts again if its download stalls`, { timeout: 60_000 }, async (context) => {
     const { setUp, tools } = await machine(context, programs(1), EMPTY_HOST);

@@ -7,7 +7,7 @@
   <packaging>pom</packaging>
   <properties>
     <kafka>4.4.0</kafka>
-    <artemis>2.57.0</artemis>
+    <artemis>2.58.0</artemis>
     <slf4j>2.0.20</slf4j>
   </properties>
   <dependencies>
@@ -16,17 +16,17 @@
     <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-server</artifactId><version>${artemis}</version></dependency>
     <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-client</artifactId><version>${artemis}</version></dependency>
     <dependency>
-      <groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>5.38.0</version>
+      <groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>5.39.0</version>
       <!-- Artemis needs an older Netty, and this client uses none by default. -->
       <exclusions><exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.7</version></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.23.1</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j}</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j}</version></dependency>
   </dependencies>
   <build>
     <plugins>
-      <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+      <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
     </plugins>
   </build>
 </project>
