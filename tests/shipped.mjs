@@ -56,7 +56,7 @@ const BROWSERS = {
  */
 async function visit(browser, work) {
   let deliver = () => {};
-  const delivered = new Promise((resolve) => { deliver = () => resolve(); });
+  const delivered = new Promise((resolve) => { deliver = () => resolve(undefined); });
   const answer = ({ url }, _response, sendFile) => (url.startsWith('/second-') ? delivered.then(sendFile) : sendFile());
   const server = await serve(FOLDER, { answer });
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());

@@ -101,7 +101,7 @@ async function openTab({ send, next }, origin, width, height) {
 /**
  * Calls `work` with a function that opens a tab of a given width and height.
  * @param {string} folder
- * @param {(openTab: (width: number, height: number) => Promise<object>) => Promise<void>} work
+ * @param {(openTab: (width: number, height: number) => Promise<any>) => Promise<void>} work
  * @param {ServerOptions} [options]
  */
 export async function withChromium(folder, work, options = {}) {

@@ -137,11 +137,13 @@ dead-code: tools-rust tools-lint
 	$(WITH) node tools/dead-code.mjs target/tmp/unused-native.json target/tmp/unused-wasm.json
 
 # The library without the command line, and a released program against it. The second call only names what the first has built.
+# Cargo gives each library a folder of its own.
 LINT_LIBRARY = cargo clippy -q --locked --lib --no-default-features $(1) -- -D warnings
 library: tools-cargo
 	$(call LINT_LIBRARY)
-	built=$$($(call LINT_LIBRARY,--message-format json) | grep -o '[^"]*/libcrashpoint-[^"]*\.rmeta') && rustc --edition 2024 --emit metadata \
-		--out-dir target/tmp --extern crashpoint="$$built" -L dependency="$${built%/*}" tests/released/fc2d028/user.rs
+	built=$$($(call LINT_LIBRARY,--message-format json) | grep -o '[^"]*/libcrashpoint-[^"]*\.rmeta') && \
+		for folder in "$${built%/crashpoint/*/out/*}"/*/*/out; do set -- "$$@" -L dependency="$$folder"; done && \
+		rustc --edition 2024 --emit metadata --out-dir target/tmp --extern crashpoint="$$built" "$$@" tests/released/fc2d028/user.rs
 
 scripts: tools-lint
 	$(WITH) tools/lint

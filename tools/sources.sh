@@ -134,10 +134,10 @@ from_source() {
     return 1
 }
 
-# version_of COMMAND: fails if it does not run.
+# version_of COMMAND: fails if it does not run. A job of tools/setup can have the same name.
 version_of() {
     local printed
-    printed=$("$1" --version 2>/dev/null) || return
+    printed=$(command "$1" --version 2>/dev/null) || return
     sed -n 's/^[^0-9]*\([0-9][0-9.]*\).*/\1/p' <<<"$printed" | head -n 1
 }
 

@@ -35,7 +35,7 @@ async function dropFile(tab, text) {
 
 /**
  * Each way into the module, and what shows that it has had its effect.
- * @type {Record<string, [(tab: object) => Promise<void>, string]>}
+ * @type {Record<string, [(tab: any) => Promise<void>, string]>}
  */
 const ACTIONS = {
   click: [(tab) => click(tab, '.tab-search'), '.search-all'],

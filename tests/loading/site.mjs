@@ -32,7 +32,7 @@ export function build() {
 
 /**
  * Calls `work` with a tab and its server. The second part is held back until `server.deliver()`.
- * @param {(tab: object, server: { network: Network, second: Network, script: string, deliver: () => void }) => Promise<void>} work
+ * @param {(tab: any, server: { network: Network, second: Network, script: string, deliver: () => void }) => Promise<void>} work
  */
 export function withSite(work) {
   const held = [];

@@ -14,7 +14,7 @@ function fingerScrolls() {
   return document.querySelector('.marker-handle').dispatchEvent(new TouchEvent('touchmove', { bubbles: true, cancelable: true }));
 }
 
-/** @param {object} tab */
+/** @param {any} tab */
 async function heldMarkerStopsScrolling(tab) {
   const handle = await reach(tab, '.marker-handle');
   await mouse(tab, 'mousePressed', handle, 1);
@@ -23,7 +23,7 @@ async function heldMarkerStopsScrolling(tab) {
   assert.equal(await tab.run(fingerScrolls), true);
 }
 
-/** @param {object} tab */
+/** @param {any} tab */
 async function editorSuitsTouchScreen(tab) {
   await click(tab, '.tab-program');
   await tab.send('Emulation.setTouchEmulationEnabled', { enabled: true });
@@ -52,7 +52,7 @@ function coloursWith(styles, tokens) {
   return colours;
 }
 
-/** @param {object} tab */
+/** @param {any} tab */
 async function coloursNeedNoLightDark(tab) {
   const tokens = readFileSync('styles/tokens.css', 'utf8').match(/--[\w-]+(?=: light-dark)/g);
   for (const value of ['light', 'dark']) {

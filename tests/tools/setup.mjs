@@ -55,9 +55,10 @@ test('the job of `make test` installs nothing, even as root', async (context) =>
   assert.deepEqual([await setUp(['cargo']), existsSync(tools)], [{ failed: false, log: '', sources: [] }, false]);
 });
 
-for (const [job, programs, needed] of [['binaryen', { node: 'echo v20.19.0' }, 'node, version 26'], ['java', { java: 'echo openjdk 17.0.1', javac: 'echo javac 17.0.1' }, 'javac, version 25']]) {
+const OLD_RUNTIMES = { node: 'echo v20.19.0', java: 'echo openjdk 17.0.1', javac: 'echo javac 17.0.1' };
+for (const [job, needed] of [['binaryen', 'node, version 26'], ['java', 'javac, version 25']]) {
   test(`the job ${job} refuses a runtime that is too old`, async (context) => {
-    const { setUp } = await machine(context, programs, EMPTY_HOST);
+    const { setUp } = await machine(context, OLD_RUNTIMES, EMPTY_HOST);
     const { failed, log } = await setUp([job]);
     assert.deepEqual([failed, log.includes(`${needed} or later`)], [true, true], log);
   });

@@ -9,13 +9,12 @@ use crate::gestures::{Point, Pointer};
 use crate::page::{Page, with_broken_page, with_page};
 use crate::selectors::{HEALTHY, LOST, MARKERS, NOT_SAVED, NOTICES, STATE, SYNTAX_ERRORS, TEXT, VERDICT};
 use opened::{Folder, Opened};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The program of the other package, which cargo does not name here. It is one folder above the tests.
+/// The program of the other package, which cargo does not name here.
 fn built_program() -> PathBuf {
-    let tests = std::env::current_exe().expect("the path of this test");
-    let program = tests.ancestors().nth(2).expect("a target folder").join("crashpoint");
+    let program = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("debug/crashpoint");
     assert!(program.is_file(), "no {}: run `make test-browser`", program.display());
     program
 }
