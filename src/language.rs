@@ -40,6 +40,7 @@ mod passwords;
 mod pasted;
 
 pub(crate) use compile::is_uuid_function;
+pub(crate) use diagnostics::other_broker_named;
 pub use diagnostics::{Diagnostic, Expected, Fix, FixAction, Mistake, NameKind, Problem, Span, nearest};
 pub use editor::completion::{Completions, Suggestion, completions, opens_block};
 pub(crate) use editor::fixes::foreign_tables;

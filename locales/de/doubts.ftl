@@ -38,7 +38,18 @@ doubt-if-row-order = das Select in Zeile { $line }, dem ein `order by` fehlt, se
 doubt-if-message-order = in einer Queue ohne feste Reihenfolge eine Nachricht eine andere überholt
 doubt-if-partitions = die Schlüssel von `{ $queue }` in andere Partitionen fallen
 doubt-if-partition-order = eine spätere Nachricht aus `{ $queue }` eine in einer anderen Partition überholt
-doubt-if-product = der Broker `{ $broker }` sich wie das echte Produkt verhält (`like { $product }`)
+doubt-if-product = der Broker `{ $broker }` sich wie das echte Produkt verhält (`{ $rules }`)
+doubt-if-prefetch = ein Empfänger ohne `prefetch` viele Nachrichten auf einmal holt, wie bei { $product }
+doubt-if-rule = { $rule ->
+    [prefetched] der Client wie der Java-Client von RabbitMQ vorab geholte Nachrichten nach dem Ende seiner Verbindung noch verarbeitet
+    [open-messages] unbestätigte Nachrichten wie bei RabbitMQ das `prefetch` ihres Consumers füllen
+    [abandon] eine fehlgeschlagene Nachricht wie beim Processor des Service-Bus-SDK sofort wiederkommt
+    [lock-after-crash] eine Nachricht wie bei Service Bus nach dem Absturz ihres Empfängers gesperrt bleibt
+    [lock-in-cut] die Datenbank wie PostgreSQL die Sperren eines abgeschnittenen Clients hält
+    [batch] ein fehlerhafter Eintrag wie bei JDBC und PostgreSQL seinen ganzen SQL-Batch zurücknimmt
+    [mysql-duplicate-key] ein doppelter Schlüssel wie bei MySQL nur seine Anweisung zurücknimmt und der Commit die übrigen behält
+   *[mysql-repeatable-read] bei Repeatable Read wie bei MySQL der zweite Schreiber den ersten ohne Fehler überschreibt
+}
 doubt-if-without-faults = die Störungen des Textes ausbleiben
 
 ## Schreibweisen, die etwas anderes bedeuten, als es scheint
@@ -87,6 +98,8 @@ suggested-wrong-value = { $column } in { $place } ist am Ende { $side ->
 
 doubt-other-pass = dem nächsten Vorgang
 doubt-if-slow = { $who } { $place } { $time } lang aufgehalten und von { $passer } überholt wird
+doubt-if-pause = { $who } { $place } { $time } lang stillsteht
+doubt-if-outage = `{ $party }` { $time } lang ausfällt und { $who } deshalb alle Versuche einer Nachricht aus `{ $queue }` verbraucht
 doubt-if-second-copy = die Queue eine Nachricht ein zweites Mal zustellt, während { $who } noch an der ersten arbeitet
 doubt-if-refusal = { $who } { $place } einen Fehler bekommt
 doubt-if-lost-reply = { $who } { $place } keine Antwort bekommt, obwohl die Anfrage ausgeführt wurde
@@ -112,6 +125,17 @@ correct-null-test = „{ $condition }“ schreiben
 ## Ein Versuch, der ein Versprechen verletzt
 
 trial-breaks = Wenn { $condition }: { $damage }
+trial-cure = { $rule ->
+    [prefetched] Schreibe `prefetch 1` in die `receive`-Zeile, oder gib dem Empfänger eine Inbox.
+    [open-messages] Schreibe `ack m` auch dort, wo der Empfänger eine Nachricht überspringt.
+    [abandon] Warte vor dem nächsten Versuch: Schreibe `on error` unter den Schritt, der fehlschlägt, und darin `sleep 30s` und `fail`.
+    [lock-after-crash] Nimm eine Session: Schreibe `grouped` in die Zeile der Queue, und gib den Nachrichten einen `key`.
+    [lock-in-cut] Warte auf die Sperre, mit `for update` ohne `skip locked`, oder schreibe `fail`, wenn die Zeile gesperrt ist.
+    [batch] Schreibe `on conflict do nothing`, oder sende die fehlgeschlagenen Einträge einzeln noch einmal.
+    [single-delivery] Dieses Produkt stellt von selbst keine Nachricht erneut zu. Nimm eines, das es tut, oder schreibe `lease 30s` in die Zeile der Queue, wenn dein Code offene Nachrichten wie mit XAUTOCLAIM übernimmt.
+    [mysql-duplicate-key] Beginne den Block `on duplicate` mit `rollback`.
+   *[mysql-repeatable-read] Lies die Zeile mit `for update`, oder lies und schreibe sie in einer Anweisung.
+}
 trial-endless = Die Arbeit endet nie.
 doubt-if-longer-run = der Lauf länger dauert
 at-risk = Gefährdet
@@ -119,6 +143,7 @@ design-fails-by = { $kind ->
     [slow-step] scheitert an einem langsamen Schritt
     [second-copy] scheitert an einer doppelten Nachricht
     [refusal] scheitert nach einem Fehler
+    [outage] scheitert nach einem Ausfall
     [lost-reply] scheitert an einer verlorenen Antwort
     [lost-request] scheitert an einer verlorenen Anfrage
     [timing] scheitert bei anderem Timing

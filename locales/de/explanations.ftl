@@ -179,6 +179,8 @@ why-left-out-without-row = { $who } fand keine passende Zeile in { $place } und 
 why-left-out-for-row = { $who } fand eine Zeile in { $place } und ließ deshalb { $step } aus.
 why-left-out-for-cell = { $who } ließ { $step } aus, weil die Zeile in { $place } { $column } = { $value } hatte.
 why-left-out-unchanged = { $who } ließ { $step } aus, weil beim { $look } 0 Zeilen geändert wurden.
+why-written-at-restart = Das tat der `start`-Block von { $who }, als er nach dem Neustart wieder lief.
+why-other-instance-waited = { $other } wartete auf die Nachricht, mit { $value } in der Variablen { $name }. Aber alle Instanzen lesen aus { $place }, und die Nachricht ging an { $who }.
 why-left-out-for-value = { $who } ließ { $step } aus, weil im Arbeitsspeicher { $name } = { $value } stand.
 why-left-out-for-member = { $who } ließ { $step } aus, weil { $value } schon in { $name } im Arbeitsspeicher stand.
 why-began-behind = { $who } begann { $place } an einer Position hinter dieser Zeile zu folgen und las sie deshalb nie.

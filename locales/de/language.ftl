@@ -135,11 +135,11 @@ mistake-foreign-table = Die Tabelle `{ $table }` liegt in der Datenbank `{ $data
 mistake-other-broker = `{ $found }` wird nicht simuliert. Lass es weg und schreibe die Regeln selbst, zum Beispiel `{ $wanted }`.
 mistake-other-broker-catching = `{ $found }` wird nicht simuliert. Lass es weg und schreibe die Regeln selbst, zum Beispiel `{ $wanted }`. Setze die Schritte jedes `receive` samt `ack` in ein `try`, und schreibe darunter nur die Zeile `{ $catch }`.
 other-broker-differs = { $broker ->
-    [pubsub] Dabei fehlt, dass seine Client-Bibliotheken die Frist verlängern (schreibe `keep m every 5s`) und dass es auch ohne Fehler erneut zustellen kann.
-    [nsq] Dabei fehlen die Nachrichten, die NSQ auf die Platte schreibt, und dass sein Go-Client eine Nachricht nach fünf Versuchen verwirft.
+    [pubsub] Seine Client-Bibliotheken verlängern die Frist, also beginne jedes `receive` mit `keep m every 5s`. Dabei fehlt, dass es auch ohne Fehler erneut zustellen kann.
+    [nsq] Die fünf Versuche sind die seines Go-Clients. Dabei fehlen die Nachrichten, die NSQ auf die Platte schreibt.
     [beanstalkd] Nimm als Frist die „time to run“ deiner Jobs. Dabei fehlt sein Binlog, und dass ein Job sofort zurückkehrt, wenn seine Verbindung endet.
     [cloud-tasks] Dabei fehlen seine wachsenden Pausen zwischen den Versuchen, und dass es einen Task auch ohne Fehler doppelt ausführen kann.
-    [storage-queue] Dabei fehlt Azure Functions, das eine Nachricht nach fünf Versuchen in eine Poison-Queue verschiebt.
+    [storage-queue] Azure Functions verschiebt eine Nachricht nach fünf Versuchen in eine Poison-Queue: Ergänze dafür `attempts 5 dead QUEUE`.
     [redis-streams] Ein Stream gibt keinen offenen Eintrag von selbst erneut aus. Dabei fehlen Snapshots und dein eigenes XCLAIM oder XAUTOCLAIM: Nur damit stimmt ein `lease`.
     [redis] Das ist sein Pub/Sub. Für einen Stream siehe `like redis streams`; eine Liste verliert, was sie ausgibt, als käme `ack` zuerst.
     [zeromq] Das ist ein PUB-Socket. Dabei fehlen die Puffer, in denen Sockets Nachrichten halten, bis ihr Prozess endet.
@@ -147,8 +147,8 @@ other-broker-differs = { $broker ->
     [log] Nimm die Partitionen und die Aufbewahrungszeit deines Streams. Dabei fehlt, dass ein Leser ohne Checkpoint oft am Ende beginnt (schreibe `client BROKER starts at end`).
     [redpanda] Es hat das Protokoll und die Clients von Kafka; verglichen wurden die Regeln nur mit Kafka.
     [pulsar] Eine unbestätigte Nachricht kehrt zurück, wenn ihre Verbindung endet. Dabei fehlt, dass eine neue Subscription alle früheren Nachrichten verpasst.
-    [fan-out] Dabei fehlt, dass es doppelt oder in anderer Reihenfolge zustellen kann und ein Event verwirft, wenn seine Wiederholungen enden.
-    [activemq] Das ist ActiveMQ Classic mit persistenten Nachrichten. Dabei fehlen seine Pause von 1 s zwischen Versuchen und sein Prefetch von 1.000. Für Artemis schreibe `like artemis`.
+    [fan-out] Schreibe jedes Ziel als `queue QUEUE attempts 30 drop order any`, mit den Versuchen deiner Retry-Policy. Dabei fehlt, dass es auch ohne Fehler doppelt zustellen kann.
+    [activemq] Das ist ActiveMQ Classic mit persistenten Nachrichten. Schreibe `prefetch 1000` in jede `receive`-Zeile. Dabei fehlt seine Pause von 1 s zwischen Versuchen. Für Artemis schreibe `like artemis`.
     [ibm-mq] Lass `volatile` bei persistenten Nachrichten weg, wie JMS sie standardmäßig sendet. Ein Get ohne Syncpoint entfernt die Nachricht sofort, als käme `ack` zuerst.
     [solace] Das ist eine Queue mit garantierten Nachrichten und ohne Grenze der Zustellungen. Dabei fehlen Direct Messages, die `at most once` sind.
     [rocketmq] Dabei fehlen seine wachsenden Pausen zwischen den Versuchen, und dass ein Ausfall der Broker-Maschine die neuesten Nachrichten verlieren kann.

@@ -47,6 +47,10 @@ repair-rule = { $rule ->
     [release-periodically] Reservierungen regelmäßig freigeben
     [forward-status] Status nur vorwärts ändern
     [reject-poison] fehlerhafte Nachricht ablehnen
+    [keep-dead-letters] Dead Letters aufbewahren
+    [state-prefetch] Prefetch begrenzen
+    [refuse-when-full] ablehnen, wenn voll
+    [no-retries] keine Wiederholungen des Clients
    *[other] Outbox
 }
 
@@ -94,6 +98,10 @@ edit-clause = { $edit ->
     [release-periodically] alte Reservierungen werden jede Minute freigegeben, nicht nur beim Start
     [forward-status] ein Update nennt die Status, die es ablösen darf, sodass eine verspätete Nachricht keinen früheren Status mehr setzt
     [reject-poison] { $who } verschiebt eine nicht verarbeitbare Nachricht in eine Dead-Letter-Queue, wo sie die anderen nicht mehr aufhält
+    [keep-dead-letters] eine Nachricht, deren Versuche verbraucht sind, kommt in eine Dead-Letter-Queue
+    [state-prefetch] { $who } holt die Nachrichten einzeln ab und nicht alle wartenden auf einmal
+    [refuse-when-full] eine volle Queue lehnt eine neue Nachricht ab und verwirft nicht mehr ihre älteste
+    [no-retries] die Client-Bibliothek wiederholt eine Anfrage ohne Antwort nicht mehr
    *[other] { $who } speichert den Auftrag mit seinen Daten in einer Transaktion, und ein Relay sendet ihn aus der Outbox
 }
 edit-party = { $edit ->
@@ -137,6 +145,10 @@ edit-cost = { $edit ->
     [release-periodically] Dauert die Arbeit länger, als eine Reservierung gilt, übernimmt sie ein anderer Worker, und sie geschieht doppelt. Eine Zeile, die immer fehlschlägt, wird ohne Limit erneut genommen.
     [forward-status] Eine Zeile mit einem Status, den das Update nicht nennt, bleibt ohne Fehler unverändert. Jeder neue Status muss in die Liste.
     [reject-poison] Auch eine fehlerfreie Nachricht wird aufgegeben, wenn sie an einem Bug im Consumer scheitert. Jemand muss die Dead-Letter-Queue überwachen, und eine zurückgeholte Nachricht kommt außer der Reihe.
+    [keep-dead-letters] Jemand muss die Dead-Letter-Queue überwachen, und eine zurückgeholte Nachricht kommt außer der Reihe.
+    [state-prefetch] Der Consumer stellt mehr Anfragen, und sein Durchsatz sinkt.
+    [refuse-when-full] Ein Sender bekommt jetzt einen Fehler und muss seine Nachricht behalten, bis wieder Platz ist.
+    [no-retries] Eine Nachricht, deren Anfrage verloren geht, wird nie gesendet, außer das Programm sendet sie erneut.
     [fetch-one] Der Consumer stellt mehr Anfragen, und sein Durchsatz sinkt.
     [one-handler] Der Durchsatz sinkt, und eine langsame Nachricht hält die späteren auf. Bei einem Rückstau kann die Lease oder die Zeit für einen Poll ablaufen, und Arbeit geschieht dann doppelt.
     [lock-rows] Ein Fehler oder Absturz vor dem Commit macht alle Änderungen seit der Sperre rückgängig. Andere Transaktionen warten auf diese Zeilen, ein Abbruch kann also zu spät kommen. Ein Vorgang, der immer fehlschlägt, kann die späteren aufhalten. Sperrt eine Transaktion in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen. Ändert ein aufgerufener Service diese Zeilen, blockiert er den Aufrufer.
@@ -197,13 +209,7 @@ assumes-deduplication = Gilt nur, wenn { $broker } Nachrichten verwirft, deren I
 assumes-phases = Hält nur, weil die Timer günstig liegen. In diesem Fall endet es als „{ $verdict }“: { $case }.
 assumes-unshifted = Die Timer von { $services } wurden nicht gegeneinander verschoben.
 assumes-client = { $rule ->
-    [wait] Nimmt an, dass ein Empfänger nach einer fehlgeschlagenen Nachricht bis zu 1 s wartet; ein einfacher Client holt sie sofort wieder und verbraucht ihre Versuche in einer Sekunde.
-    [prefetch] Nimmt an, dass der Client vorab geholte Nachrichten verwirft, wenn die Verbindung endet; der Java-Client von RabbitMQ verarbeitet sie noch und bekommt sie danach erneut.
-    [open-messages] Nimmt an, dass ein Consumer weitere Nachrichten bekommt, obwohl er eine nicht bestätigt hat; bei RabbitMQ zählen solche Nachrichten zum `prefetch`, und ist der voll, bleibt der Consumer stehen.
-    [abandon] Nimmt an, dass eine fehlgeschlagene Nachricht bis zum Ende ihrer Sperre wartet; der Processor des Service-Bus-SDK gibt sie sofort zurück und verbraucht so ihre Zustellungen.
-    [lock-after-crash] Nimmt an, dass ein Absturz eine gesperrte Nachricht sofort freigibt; Service Bus kann sie bis zum Ende der Sperre zurückhalten, sodass spätere sie überholen.
-    [lock-in-cut] Nimmt an, dass die Datenbank die Sperren eines abgeschnittenen Clients sofort freigibt; PostgreSQL hält sie, bis die Verbindung zurückkommt oder ein Timeout die Session beendet.
-    [batch] Nimmt an, dass in einem SQL-Batch nur der fehlerhafte Eintrag scheitert; ein JDBC-Batch ist in PostgreSQL eine Transaktion und speichert dann keine seiner Zeilen.
+    [dead-letters] Hält nur, wenn jemand Dead Letters zurückholt: Ein Ausfall kann die Versuche einer fehlerfreien Nachricht verbrauchen, die dann in der Dead-Letter-Queue liegt.
     [known-ids] Nimmt an, dass JetStream die Ids bestätigter Nachrichten nach einem Neustart noch kennt; ein Stream mit Work-Queue- oder Interest-Retention vergisst sie.
     [redelivery-delay] Nimmt an, dass Artemis kein `redelivery-delay` hat; mit einem überholen spätere Nachrichten eine fehlgeschlagene, auch in einer Gruppe.
     [closed-session] Nimmt an, dass jedes Beenden als Zustellung zählt; Service Bus zählt sie nicht, wenn eine Session geschlossen wird, und die Nachricht blockiert ihre Session weiter.
@@ -211,9 +217,8 @@ assumes-client = { $rule ->
     [single-ack] Nimmt an, dass ein `ack` nur für eine Nachricht gilt; mit `CLIENT_ACKNOWLEDGE` von JMS gilt es auch für alle früheren der Session.
     [persistent] Nimmt persistente Nachrichten in einer dauerhaften Queue an; ein einfaches `basicPublish` ist nicht persistent und geht bei einem Neustart verloren (`volatile`).
     [confirms] Hält nur mit Publisher Confirms, die in RabbitMQ-Clients standardmäßig aus sind; ohne sie sieht ein verlorenes Senden wie ein Erfolg aus.
-    [rebalance-in-poll] Setzt voraus, dass ein Consumer einem Rebalance nach der aktuellen Nachricht folgt; Kafkas Java-Client arbeitet erst seinen ganzen Poll ab, überschreitet hier das Poll-Timeout, und eine Nachricht wird doppelt verarbeitet.
     [postgresql] Setzt voraus, dass sich die Datenbank wie PostgreSQL verhält; die Regeln anderer Produkte werden nicht simuliert.
-    [mysql] Setzt voraus, dass sich die Datenbank wie PostgreSQL verhält, standardmäßig mit Read Committed; MySQL wird nicht simuliert.
+    [mysql] Setzt voraus, dass sich die Datenbank wie PostgreSQL verhält, standardmäßig mit Read Committed; von MySQL werden nur die Regeln für doppelte Schlüssel und für Repeatable Read probiert.
     [mysql-duplicate-key] Setzt voraus, dass ein doppelter Schlüssel die Transaktion abbricht; MySQL nimmt nur diese Anweisung zurück, und ein Commit behält die übrigen.
     [mysql-repeatable-read] Setzt voraus, dass Repeatable Read das Update einer inzwischen geänderten Zeile ablehnt; bei MySQL überschreibt der Zweite den Ersten ohne Fehler.
     [mysql-gap-lock] Setzt voraus, dass sich eine fehlende Zeile nicht sperren lässt; MySQL sperrt ihre Lücke, und zwei solche Transaktionen geraten beim Insert in einen Deadlock.
@@ -326,6 +331,7 @@ offer-heading = { $rule ->
     [inbox] Inbox einbauen
     [receiver-inbox] Empfänger mit Inbox einbauen
     [dead-letter] Dead-Letter-Queue einbauen
+    [keep-dead-letters] Dead-Letter-Queue einbauen
     [idempotency-key] Idempotenzschlüssel mitsenden
     [unique-index] Unique-Index anlegen
     [renew-lease] Frist verlängern

@@ -48,8 +48,19 @@ doubt-if-row-order = the select in line { $line }, which has no `order by`, retu
 doubt-if-message-order = one message overtakes another in a queue that promises no order
 doubt-if-partitions = the keys of `{ $queue }` fall into other partitions
 doubt-if-partition-order = a later message of `{ $queue }` overtakes one in another partition
-# Arguments: $broker, $product
-doubt-if-product = the broker `{ $broker }` behaves like the real product (`like { $product }`)
+# Arguments: $broker, $rules
+doubt-if-product = the broker `{ $broker }` behaves like the real product (`{ $rules }`)
+doubt-if-prefetch = a receiver without `prefetch` fetches many messages at once, as it does with { $product }
+doubt-if-rule = { $rule ->
+    [prefetched] the client still handles its prefetched messages after its connection has ended, as RabbitMQ’s Java client does
+    [open-messages] unacknowledged messages fill the `prefetch` of their consumer, as they do with RabbitMQ
+    [abandon] a failed message comes again at once, as with the processor of the Service Bus SDK
+    [lock-after-crash] a message stays locked after the crash of its receiver, as it can with Service Bus
+    [lock-in-cut] the database keeps the locks of a client that is cut off, as PostgreSQL does
+    [batch] one failed entry undoes its whole SQL batch, as with JDBC and PostgreSQL
+    [mysql-duplicate-key] a duplicate key undoes only its statement and the commit keeps the others, as with MySQL
+   *[mysql-repeatable-read] at repeatable read the second writer overwrites the first without an error, as with MySQL
+}
 doubt-if-without-faults = the faults of the text do not happen
 
 ## Spellings that do not mean what they seem to mean
@@ -113,6 +124,10 @@ suggested-wrong-value = { $column } in { $place } ends { $side ->
 doubt-other-pass = the next item
 # Arguments: $passer, $place, $time, $who
 doubt-if-slow = { $passer } passes { $who }, which is held up for { $time } { $place }
+# Arguments: $place, $time, $who
+doubt-if-pause = { $who } stalls for { $time } { $place }
+# Arguments: $party, $queue, $time, $who
+doubt-if-outage = `{ $party }` is down for { $time }, so that { $who } uses up the attempts of a message in `{ $queue }`
 doubt-if-second-copy = the queue delivers a second copy of a message while { $who } works on the first
 # Arguments: $place, $who
 doubt-if-refusal = { $who } gets an error { $place }
@@ -145,6 +160,17 @@ correct-null-test = Write “{ $condition }”
 
 # Arguments: $condition, $damage
 trial-breaks = If { $condition }: { $damage }
+trial-cure = { $rule ->
+    [prefetched] Write `prefetch 1` in the `receive` line, or give the receiver an inbox.
+    [open-messages] Write `ack m` also where the receiver skips a message.
+    [abandon] Wait before the retry: below the step that fails, write `on error`, and in it `sleep 30s` and `fail`.
+    [lock-after-crash] Use a session: write `grouped` in the line of the queue, and give the messages a `key`.
+    [lock-in-cut] Wait for the lock, with `for update` and without `skip locked`, or `fail` if the row is locked.
+    [batch] Write `on conflict do nothing`, or send the failed entries again, one by one.
+    [single-delivery] This product hands no message out again by itself. Use one that does, or, if your code claims pending messages as XAUTOCLAIM does, write `lease 30s` in the line of the queue.
+    [mysql-duplicate-key] Begin the `on duplicate` block with `rollback`.
+   *[mysql-repeatable-read] Read the row with `for update`, or read and write it in one statement.
+}
 trial-endless = The work never ends.
 doubt-if-longer-run = the run goes on for longer
 at-risk = At risk
@@ -152,6 +178,7 @@ design-fails-by = { $kind ->
     [slow-step] fails if a step is slow
     [second-copy] fails if a message comes twice
     [refusal] fails after an error
+    [outage] fails after an outage
     [lost-reply] fails if a reply is lost
     [lost-request] fails if a request is lost
     [timing] fails with other timing

@@ -287,6 +287,9 @@ why-left-out-for-row = { $who } found a row in { $place }, so it left out { $ste
 why-left-out-for-cell = { $who } left out { $step }, because the row in { $place } had { $column } = { $value }.
 # Arguments: $look, $step, $who
 why-left-out-unchanged = { $who } left out { $step }, because { $look } changed 0 rows.
+why-written-at-restart = The `start` block of { $who } did that when it ran again after the restart.
+# Arguments: $name, $other, $place, $value, $who
+why-other-instance-waited = { $other } was waiting for the message, with { $value } in its variable { $name }, but the instances share { $place }, which gave it to { $who }.
 # Arguments: $name, $step, $value, $who
 why-left-out-for-value = { $who } left out { $step }, because its memory had { $name } = { $value }.
 # Arguments: $name, $step, $value, $who

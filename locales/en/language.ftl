@@ -174,11 +174,11 @@ mistake-other-broker = `{ $found }` is not simulated. Leave it out and write the
 # Arguments: $catch, $found, $wanted
 mistake-other-broker-catching = `{ $found }` is not simulated. Leave it out and write the rules yourself, as in `{ $wanted }`. Put the steps of each `receive` into a `try`, also its `ack`, and write just the line `{ $catch }` below it.
 other-broker-differs = { $broker ->
-    [pubsub] That leaves out that its client libraries extend the deadline (write `keep m every 5s`), and that it can deliver again without any failure.
-    [nsq] That leaves out the messages that NSQ writes to disk, and that its Go client drops a message after five attempts.
+    [pubsub] Its client libraries extend the deadline, so begin each `receive` with `keep m every 5s`. That leaves out that it can deliver again without any failure.
+    [nsq] The five attempts are those of its Go client. That leaves out the messages that NSQ writes to disk.
     [beanstalkd] Use the time to run of your jobs as the lease. That leaves out its binlog, and that a job returns at once when its connection ends.
     [cloud-tasks] That leaves out its growing waits between attempts, and that it can run a task twice without any failure.
-    [storage-queue] That leaves out Azure Functions, which move a message to a poison queue after five attempts.
+    [storage-queue] Azure Functions move a message to a poison queue after five attempts: for these, add `attempts 5 dead QUEUE`.
     [redis-streams] A stream hands no pending entry out again by itself. That leaves out snapshots, and your own XCLAIM or XAUTOCLAIM: only with these is a `lease` right.
     [redis] That is its Pub/Sub. For a stream, see `like redis streams`; a list loses what it hands out, as if `ack` came first.
     [zeromq] That is a PUB socket. It leaves out the buffers in which sockets keep messages until their process ends.
@@ -186,8 +186,8 @@ other-broker-differs = { $broker ->
     [log] Use the partitions and the retention of your stream. That leaves out that a reader without a checkpoint often begins at the end (write `client BROKER starts at end`).
     [redpanda] It has Kafka’s protocol and clients; the rules were compared with Kafka only.
     [pulsar] An unacknowledged message returns when its connection ends. That leaves out that a new subscription misses all earlier messages.
-    [fan-out] That leaves out that it can deliver twice or in another order, and drops an event when its retries end.
-    [activemq] That is ActiveMQ Classic with persistent messages. It leaves out its wait of 1 s between attempts, and its prefetch of 1,000. For Artemis write `like artemis`.
+    [fan-out] Write each target as `queue QUEUE attempts 30 drop order any`, with the attempts of your retry policy. That leaves out that it can deliver twice without any failure.
+    [activemq] That is ActiveMQ Classic with persistent messages. Write `prefetch 1000` in each `receive` line. That leaves out its wait of 1 s between attempts. For Artemis write `like artemis`.
     [ibm-mq] Leave out `volatile` for persistent messages, which JMS sends by default. A get outside a syncpoint removes the message at once, as if `ack` came first.
     [solace] That is a queue with guaranteed messages and no limit of deliveries. It leaves out direct messages, which are `at most once`.
     [rocketmq] That leaves out its growing waits between attempts, and that a failure of the broker’s machine can lose the newest messages.

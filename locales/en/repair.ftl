@@ -48,6 +48,10 @@ repair-rule = { $rule ->
     [release-periodically] release claims periodically
     [forward-status] only move the status forward
     [reject-poison] reject a bad message
+    [keep-dead-letters] keep dead letters
+    [state-prefetch] limit the prefetch
+    [refuse-when-full] refuse when full
+    [no-retries] no retries of the client
    *[other] outbox
 }
 
@@ -97,6 +101,10 @@ edit-clause = { $edit ->
     [release-periodically] old claims are released every minute, not only at a start
     [forward-status] an update names the statuses that it may leave, so a late message no longer sets an earlier one
     [reject-poison] { $who } moves a message that it cannot process to a dead-letter queue, where it no longer holds up the others
+    [keep-dead-letters] a message that has used up its attempts moves to a dead-letter queue
+    [state-prefetch] { $who } fetches one message at a time, and not all that wait
+    [refuse-when-full] a full queue refuses a new message, and no longer drops its oldest one
+    [no-retries] the client library no longer repeats a request that got no answer
    *[other] { $who } saves its request in an outbox, in one transaction with its data, and a relay sends it
 }
 edit-party = { $edit ->
@@ -140,6 +148,10 @@ edit-cost = { $edit ->
     [release-periodically] Work that takes longer than a claim may last is taken by another worker, and done twice. A row that always fails is taken again without a limit.
     [forward-status] A row with a status that the update does not name stays as it is, without an error. Add each new status to the list.
     [reject-poison] A sound message is given up, too, if a bug of the consumer makes it fail. Somebody must watch the dead-letter queue, and a message that returns from it comes out of order.
+    [keep-dead-letters] Somebody must watch the dead-letter queue, and a message that returns from it comes out of order.
+    [state-prefetch] The consumer makes more requests, and its throughput falls.
+    [refuse-when-full] A sender now gets an error, and must keep its message until there is room.
+    [no-retries] A message whose request is lost is never sent, unless the program sends it again.
     [fetch-one] The consumer makes more requests, and its throughput falls.
     [one-handler] Throughput falls, and a slow message holds up the later ones. With a backlog, the lease or the time for a poll can run out, and work is then done twice.
     [lock-rows] A failure or a crash before the commit undoes all changes since the lock. Other transactions wait for these rows, so a cancellation can come too late. An item that always fails can hold up the later ones. A transaction that locks rows in the opposite order can deadlock with this one, and one of them is then aborted. A called service that changes these rows blocks its caller.
@@ -212,13 +224,7 @@ assumes-deduplication = Holds only if { $broker } drops a message whose id the q
 assumes-phases = Holds only by luck of timing. It ends as “{ $verdict }” in this case: { $case }.
 assumes-unshifted = The timers of { $services } were not shifted against each other.
 assumes-client = { $rule ->
-    [wait] Assumes that a receiver waits up to 1 s after a failed message; a plain client takes it again at once, and uses up its attempts within a second.
-    [prefetch] Assumes that the client drops prefetched messages when its connection ends; RabbitMQ’s Java client still handles them, and gets them again.
-    [open-messages] Assumes that a consumer gets further messages although it has left one unacknowledged; on RabbitMQ such messages count against `prefetch`, and the consumer stalls when they fill it.
-    [abandon] Assumes that a failed message waits for the end of its lock; the processor of the Service Bus SDK abandons it at once, which uses up its deliveries.
-    [lock-after-crash] Assumes that a crash frees a locked message at once; Service Bus may keep it locked until the lock ends, so that later messages pass it.
-    [lock-in-cut] Assumes that the database frees the locks of a client that is cut off at once; PostgreSQL keeps them until the cut heals or a timeout ends the session.
-    [batch] Assumes that only the failing entry of an SQL batch fails; a JDBC batch on PostgreSQL is one transaction, and stores none of its rows.
+    [dead-letters] Holds only if somebody brings dead letters back: an outage can use up the attempts of a sound message, which then moves to the dead-letter queue.
     [known-ids] Assumes that JetStream still knows the ids of acknowledged messages after a restart; a work-queue or interest stream forgets them.
     [redelivery-delay] Assumes that Artemis has no `redelivery-delay`; with one, later messages pass a failed one, also within a group.
     [closed-session] Assumes that each exit counts as a delivery; Service Bus does not count it when a session is closed, so the message keeps blocking its session.
@@ -226,9 +232,8 @@ assumes-client = { $rule ->
     [single-ack] Assumes that an `ack` covers one message; with `CLIENT_ACKNOWLEDGE` of JMS it covers all earlier ones of the session too.
     [persistent] Assumes persistent messages in a durable queue; a plain `basicPublish` is not persistent, and a restart loses it (`volatile`).
     [confirms] Holds only with publisher confirms, which RabbitMQ’s clients have off by default; without them a lost publish looks like a success.
-    [rebalance-in-poll] Assumes that a consumer follows a rebalance after its current record; Kafka’s Java client first works through its whole poll, which here exceeds the poll timeout, so a record is handled twice.
     [postgresql] Assumes that the database behaves as PostgreSQL; the rules of other products are not simulated.
-    [mysql] Assumes that the database behaves as PostgreSQL, whose default is read committed; MySQL is not simulated.
+    [mysql] Assumes that the database behaves as PostgreSQL, whose default is read committed; of MySQL, only the rules for a duplicate key and for repeatable read are tried.
     [mysql-duplicate-key] Assumes that a duplicate key aborts the transaction; on MySQL it undoes only its statement, and a commit keeps the others.
     [mysql-repeatable-read] Assumes that repeatable read refuses to update a row that has changed meanwhile; on MySQL the second writer overwrites the first without an error.
     [mysql-gap-lock] Assumes that a missing row cannot be locked; on MySQL its gap is locked, so two such transactions deadlock at their inserts.
@@ -366,6 +371,7 @@ offer-heading = { $rule ->
     [inbox] add an inbox
     [receiver-inbox] add a receiver with an inbox
     [dead-letter] add a dead-letter queue
+    [keep-dead-letters] add a dead-letter queue
     [idempotency-key] add an idempotency key
     [unique-index] add a unique index
     [renew-lease] renew the lease

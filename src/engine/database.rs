@@ -25,6 +25,7 @@ mod invariants;
 mod lock_target;
 mod locks;
 mod meter;
+mod mysql;
 mod prepared;
 mod read;
 mod renumber;
@@ -214,10 +215,13 @@ impl Database {
             | Statement::Update(_)
             | Statement::Delete(_)
             | Statement::With(_) => {
-                self.session_mut(session)
-                    .transaction
-                    .get_or_insert_with(|| Transaction::implicit(stamp.at));
+                let transaction = &mut self.session_mut(session).transaction;
+                let undo_mark = transaction
+                    .get_or_insert_with(|| Transaction::implicit(stamp.at))
+                    .undo_length();
+                self.choose_read_view(schema, session, statement);
                 let mut execution = Execution::new(self.snapshot(session));
+                execution.undo_mark = undo_mark;
                 execution.snapshot_text = self.snapshot_text(session);
                 self.run(schema, session, statement, parameters, stamp, execution, None)
             }
@@ -404,7 +408,9 @@ impl Database {
                 drop(execution);
                 self.finish(session, Ok(value), stamp)
             }
-            Err(Interruption::Fails(failure)) => self.finish(session, Err(failure), stamp),
+            Err(Interruption::Fails(failure)) => self
+                .undo_statement(schema, session, &failure, execution.undo_mark)
+                .unwrap_or_else(|| self.finish(session, Err(failure), stamp)),
             Err(Interruption::Waits(target, on)) => {
                 self.begin_wait(session, (target, on), waited, execution);
                 Effects {

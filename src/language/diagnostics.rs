@@ -9,6 +9,7 @@ mod sentence;
 pub use fix::{Fix, FixAction};
 pub use mistake::Mistake;
 pub use nearest::{nearest, surely_meant};
+pub(crate) use other_brokers::other_broker_named;
 pub(super) use other_brokers::{BROKER_MAKERS, OTHER_BROKERS};
 
 use crate::base::texts::Language;

@@ -86,6 +86,17 @@ pub struct DatabaseSchema {
     pub has_transaction_ids: bool,
     /// Part of each uuid that it draws; see `program::id_series`.
     pub id_series: u16,
+    /// Set only by a trial.
+    pub mysql_rule: Option<MySqlRule>,
+}
+
+/// A rule of InnoDB that differs from PostgreSQL's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MySqlRule {
+    /// A duplicate key undoes only its statement, and the transaction goes on.
+    DuplicateKey,
+    /// At repeatable read, a statement that writes or locks sees the newest committed rows, and not the snapshot.
+    RepeatableRead,
 }
 
 impl DatabaseSchema {

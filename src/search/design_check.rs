@@ -16,16 +16,20 @@ mod assumption;
 mod client_rules;
 mod copy_doubts;
 mod database_rules;
+mod distant_inputs;
 mod doubting;
 mod failing_requests;
 mod input_values;
 mod item_values;
 mod last_place;
+mod long_pauses;
+mod outages;
 mod outcomes;
 mod parts;
 mod poller_races;
 mod probe;
 mod probe_plan;
+mod product_rules;
 mod results;
 mod rival;
 mod row_order;
@@ -50,10 +54,11 @@ use super::timing::{self, Timing, TimingPlan};
 use super::{CheckOptions, CrashSweep, EventLimit, FaultFilter, Sampling};
 use crate::base::limits;
 use crate::base::meter::WorkMeter;
+use crate::engine::simulation::run;
 use crate::judge::verdict::Verdict;
 use crate::language::outline::Outline;
 use crate::model::program::{Fault, FaultLocation, Scenario};
-use client_rules::{ClientRule, RuleTest};
+use client_rules::ClientRule;
 use copy_doubts::CopyCheck;
 use doubting::Doubting;
 use std::collections::VecDeque;
@@ -380,25 +385,17 @@ impl DesignCheck {
                 let timings = self.subject.planned_timings().into_iter().rev();
                 timings.for_each(|timing| self.variants.push_front(timing));
             }
-            Variant::Client(ClientRule {
-                name,
-                test: RuleTest::Run(was_used),
-                ..
-            }) => {
-                let (scenario, text) = (
-                    &self.subject.scenario,
-                    self.doubting.as_ref().map_or("", |own| &own.text),
-                );
-                let faults = &scenario.bare_faults();
-                let trace = crate::engine::simulation::run(&scenario.program, faults, self.limits.events_max);
-                self.client_rules
-                    .extend(was_used(scenario, &Outline::new(text), &trace).then_some(*name));
+            Variant::Client(rule) => {
+                let scenario = &self.subject.scenario;
+                let trace = run(&scenario.program, &scenario.bare_faults(), self.limits.events_max);
+                let was_used = (rule.was_used)(scenario, &trace);
+                self.client_rules.extend(was_used.then_some(rule.name));
             }
             Variant::Doubts => self.plan_doubts(),
             Variant::Probes => self.plan_probes(),
             Variant::Probe(probe) => self.run_probe(&probe),
             Variant::Usage(point) => self.note_usage(point),
-            _ => match self.subject.sweep_of(&variant, self.sweep.points.len()) {
+            _ => match self.subject.sweep_of(&variant) {
                 Some(sweep) => self.probe = Some((variant, sweep)),
                 None => self.record(variant, None),
             },
@@ -409,10 +406,6 @@ impl DesignCheck {
         self.failures.extend(variant.failures(tally.as_ref()));
         if let Some(tally) = &tally {
             self.note_doubt(&variant, tally);
-            if let Variant::Client(rule) = variant {
-                self.client_rules
-                    .extend((tally.broken > self.tally().broken).then_some(rule.name));
-            }
         }
         self.tried.push((variant, tally));
     }

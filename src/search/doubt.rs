@@ -60,8 +60,16 @@ pub(super) enum Case {
     PartitionOrder(Name),
     Product {
         broker: Name,
-        product: &'static str,
+        /// The words that state its rules.
+        rules: String,
     },
+    /// With the title of the product whose default it is.
+    Prefetch(&'static str),
+    /// The name of a default that no text can state, so its doubt has a line and no run.
+    Rule(&'static str),
+    LongPause,
+    /// With the queue whose attempts it uses up.
+    Outage(Name),
     WithoutFaults,
     /// With the process that passes the slow one.
     SlowStep {
@@ -137,6 +145,10 @@ impl Doubt {
             let doubt = harm.sentence(&condition(language), holds, scenario, language);
             match case {
                 Case::SecondCopy(source) => format!("{doubt} {}", source.sentence(language)),
+                Case::Product { rules, .. } if rules.starts_with("attempts 1 ") || rules == "at most once" => {
+                    format!("{doubt} {}", texts::trial_cure(language, "single-delivery"))
+                }
+                Case::Rule(rule) => format!("{doubt} {}", texts::trial_cure(language, rule)),
                 _ => doubt,
             }
         };
@@ -161,7 +173,8 @@ impl Doubt {
                 Harm::Differences(differences) => differences.to_vec(),
                 Harm::Breach(_) | Harm::Endless => Vec::new(),
             },
-            text: (!matches!(case, Case::PartitionOrder(_))).then(|| edit::with_only_crash(text, fault)),
+            text: (!matches!(case, Case::PartitionOrder(_) | Case::Rule(_)))
+                .then(|| edit::with_only_crash(text, fault)),
             sentence: Translated::new(sentence),
             condition: Translated::new(condition),
         }
@@ -169,7 +182,10 @@ impl Doubt {
 
     /// True if its run has no crash: it comes from a slow step, a second copy or a request that fails.
     pub fn is_without_crash(&self) -> bool {
-        let is_race = matches!(self.fault, Some(Fault::Delay(..) | Fault::DeliverAgain(_)));
+        let is_race = matches!(
+            self.fault,
+            Some(Fault::Delay(..) | Fault::Pause(..) | Fault::DeliverAgain(_))
+        );
         is_race || self.fault.as_ref().is_some_and(fails_request)
     }
 
@@ -232,14 +248,15 @@ impl Case {
             Case::Timing => DoubtKind::Timing,
             Case::SecondItem | Case::CloseItems => DoubtKind::SecondItem,
             Case::LongRestart(_) => DoubtKind::LongRestart,
-            Case::SlowStep { .. } => DoubtKind::SlowStep,
+            Case::SlowStep { .. } | Case::LongPause => DoubtKind::SlowStep,
             Case::SecondCopy(_) => DoubtKind::SecondCopy,
             Case::Refusal => DoubtKind::Refusal,
+            Case::Outage(_) => DoubtKind::Outage,
             Case::LostReply => DoubtKind::LostReply,
             Case::LostRequest => DoubtKind::LostRequest,
             Case::CrashDuringCall => DoubtKind::CrashDuringCall,
             Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) | Case::PartitionOrder(_) => DoubtKind::Order,
-            Case::Product { .. } => DoubtKind::Product,
+            Case::Product { .. } | Case::Prefetch(_) | Case::Rule(_) => DoubtKind::Product,
             Case::WithoutFaults => DoubtKind::WithoutFaults,
         }
     }
@@ -251,6 +268,8 @@ impl Case {
             | Case::CrashDuringCall
             | Case::SecondCopy(_)
             | Case::Refusal
+            | Case::LongPause
+            | Case::Outage(_)
             | Case::LostReply
             | Case::LostRequest => {
                 return None;
@@ -267,7 +286,9 @@ impl Case {
             Case::MessageOrder => texts::doubt_if_message_order(language).to_owned(),
             Case::Partitions(queue) => texts::doubt_if_partitions(language, queue),
             Case::PartitionOrder(queue) => texts::doubt_if_partition_order(language, queue),
-            Case::Product { broker, product } => texts::doubt_if_product(language, broker, product),
+            Case::Product { broker, rules } => texts::doubt_if_product(language, broker, rules),
+            Case::Prefetch(product) => texts::doubt_if_prefetch(language, product),
+            Case::Rule(rule) => texts::doubt_if_rule(language, rule).to_string(),
             Case::WithoutFaults => texts::doubt_if_without_faults(language).to_owned(),
         })
     }
@@ -305,6 +326,12 @@ fn fault_clause(fault: &Fault, case: &Case, program: &Program, language: Languag
                 &texts::duration(*time, language),
                 &who,
             )
+        }
+        (Fault::Delay(_, time) | Fault::Pause(_, time), _) => {
+            texts::doubt_if_pause(language, &place(Side::Before), &texts::duration(*time, language), &who)
+        }
+        (Fault::Down(party, _, time), Case::Outage(queue)) => {
+            texts::doubt_if_outage(language, party, queue, &texts::duration(*time, language), &who)
         }
         (Fault::DeliverAgain(_), _) => texts::doubt_if_second_copy(language, &who),
         (Fault::Refuse(_), _) => texts::doubt_if_refusal(language, &place(Side::During), &who),

@@ -43,7 +43,7 @@ const MISSING: &[FindingKind] = &[Lost, Stuck, WrongValue];
 const GIVEN_UP: &[FindingKind] = &[Lost, Stuck, DeadLettered];
 
 /// Edits that an offer can name, in its order.
-pub static EDITS: [Edit; 44] = [
+pub static EDITS: [Edit; 48] = [
     Edit::new("outbox", switched::outbox)
         .against(&[Phantom, Lost, Stuck, WrongValue])
         .with_traits(&[AddsRelay, MayRepeat])
@@ -180,6 +180,15 @@ pub static EDITS: [Edit; 44] = [
         .in_textbook_form(statuses::in_handler),
     Edit::new("reject-poison", dead_letters::reject_poison)
         .against(&[Blocked])
+        .with_traits(&[Blunt]),
+    Edit::new("keep-dead-letters", dead_letters::keep_dead_letters)
+        .against(&[Lost, Stuck])
+        .moving(&[DeliveryLimit])
+        .in_textbook_form(dead_letters::in_handler),
+    Edit::new("state-prefetch", batches::state_prefetch).against(&[Lost, Duplicate, OutOfOrder, DeadLettered]),
+    Edit::new("refuse-when-full", declarations::refuse_when_full).against(MISSING),
+    Edit::new("no-retries", clients::no_retries)
+        .against(&[Duplicate])
         .with_traits(&[Blunt]),
 ];
 

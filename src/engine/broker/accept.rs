@@ -59,18 +59,25 @@ impl Broker {
     pub(super) fn enqueue(&mut self, queue: u16, row: Row, after: Option<Millis>, context: &mut Context) -> u32 {
         let schema = context.schema(queue);
         if let Some(message) = self.duplicate_of(schema, queue, &row, context.stamp.at) {
-            self.note_other_group(queue, message, row, context.stamp);
+            match row.get("id").is_some_and(|id| *id != Value::Null) {
+                true => self.note_unlike_copy(queue, message, row, context.stamp),
+                false => self.note_other_group(queue, message, row, context.stamp),
+            }
             context.events.push(BrokerEvent::Copy { queue, message });
             return message;
         }
         self.append(queue, row, after, context)
     }
 
+    fn note_unlike_copy(&mut self, queue: u16, original: u32, row: Row, stamp: Stamp) {
+        let state = &mut self.queues[usize::from(queue)];
+        if state.acceptance_of(original.into()).is_some_and(|fact| fact.row != row) {
+            state.unlike_copies.push(acceptance(original, row, stamp));
+        }
+    }
+
     /// A message with the body of one in another group is no copy of it. The queue has accepted it, and will never deliver it.
     fn note_other_group(&mut self, queue: u16, original: u32, row: Row, stamp: Stamp) {
-        if row.get("id").is_some_and(|id| *id != Value::Null) {
-            return;
-        }
         let state = &mut self.queues[usize::from(queue)];
         let is_known = |fact: &Fact| fact.identity >= u64::from(original) && fact.row == row;
         if !state.accepted.iter().any(is_known) {

@@ -67,6 +67,7 @@ impl Queue {
             print.number(message);
             print.number(count);
         }
+        self.unlike_copies.iter().for_each(|copy| print.values(&copy.row));
         for (group, owner) in self.group_owners.iter() {
             print.value(group);
             print.session(*owner);

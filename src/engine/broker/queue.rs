@@ -32,6 +32,8 @@ pub struct Queue {
     /// The run does not wait for its messages to expire. Constant, so it is not part of the fingerprint.
     pub(super) has_default_retention: bool,
     pub(super) accepted: Log<Fact>,
+    /// The messages that `dedupe` has dropped although they differ from their original. Each has the number of that original.
+    pub(super) unlike_copies: Log<Fact>,
     /// Messages of other queues that were moved here, by their origin: each was accepted once.
     pub(super) moved_here: RedBlackTreeMap<(u16, u32), ()>,
     pub(super) ready: ReadyMessages,
@@ -66,6 +68,7 @@ impl Default for Queue {
         Queue {
             has_default_retention: false,
             accepted: Log::new(),
+            unlike_copies: Log::new(),
             moved_here: RedBlackTreeMap::new(),
             ready: ReadyMessages::default(),
             in_flight: RedBlackTreeMap::new(),
@@ -87,6 +90,17 @@ impl Default for Queue {
 }
 
 impl Queue {
+    /// Each message that `dedupe` has dropped although it differs from its original, with that original.
+    pub(crate) fn unlike_copies(&self) -> impl Iterator<Item = (&Fact, &Fact)> {
+        let copies = self.unlike_copies.iter();
+        copies.filter_map(|copy| Some((copy, self.acceptance_of(copy.identity)?)))
+    }
+
+    pub(super) fn acceptance_of(&self, message: u64) -> Option<&Fact> {
+        let position = self.accepted.partition_point(|fact| fact.identity < message);
+        self.accepted.get(position).filter(|fact| fact.identity == message)
+    }
+
     /// Messages that wait for a receiver, in order of delivery.
     pub fn ready(&self) -> impl Iterator<Item = &Message> {
         let held = |message: &&Message| {

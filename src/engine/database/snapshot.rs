@@ -29,7 +29,7 @@ impl Database {
             return tables;
         };
         transaction.queried = true;
-        if transaction.isolation == Isolation::ReadCommitted {
+        if transaction.isolation == Isolation::ReadCommitted || transaction.reads_newest {
             return tables;
         }
         let Some(snapshot) = transaction.snapshot.clone() else {
@@ -97,7 +97,7 @@ impl Database {
 
     fn snapshot_table(&self, session: SessionId, table: u16) -> Option<&StoredTable> {
         let transaction = self.session(session)?.transaction.as_ref()?;
-        let snapshot = transaction.snapshot.as_ref()?;
+        let snapshot = transaction.snapshot.as_ref().filter(|_| !transaction.reads_newest)?;
         snapshot.get(usize::from(table)).map(|table| &**table)
     }
 

@@ -35,6 +35,8 @@ pub(super) struct Execution {
     pub(super) snapshot: Vec<Rc<StoredTable>>,
     /// `pg_current_snapshot()`.
     pub(super) snapshot_text: Value,
+    /// Length of the transaction's undo log before the statement.
+    pub(super) undo_mark: usize,
     /// The finished locking sub-selects.
     locked: Vec<LockingSubselect>,
     /// The finished steps of a `with`, and the result of its main step.
@@ -55,6 +57,7 @@ impl Hash for Execution {
         let Execution {
             snapshot,
             snapshot_text,
+            undo_mark,
             locked,
             steps,
             main,
@@ -66,6 +69,7 @@ impl Hash for Execution {
         (
             snapshot,
             snapshot_text,
+            undo_mark,
             locked,
             steps,
             main,
@@ -137,6 +141,7 @@ impl Execution {
         Execution {
             snapshot,
             snapshot_text: Value::Null,
+            undo_mark: 0,
             locked: Vec::new(),
             steps: Vec::new(),
             main: Value::Null,

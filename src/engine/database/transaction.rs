@@ -30,6 +30,8 @@ pub(super) struct Transaction {
     pub queried: bool,
     /// The tables at its first statement; `None` at read committed.
     pub snapshot: Option<Rc<[Rc<StoredTable>]>>,
+    /// Its current statement does not use that snapshot; see [`super::mysql`].
+    pub reads_newest: bool,
     /// Its number in [`super::serializable`], from its first statement on.
     pub serializable: Option<TransactionNumber>,
     /// `pg_current_xact_id()`.
@@ -138,6 +140,7 @@ impl Transaction {
             isolation: Isolation::ReadCommitted,
             queried: false,
             snapshot: None,
+            reads_newest: false,
             serializable: None,
             id: None,
             snapshot_text: None,
@@ -387,7 +390,7 @@ impl Database {
         Ok(self.wake_after(session))
     }
 
-    fn undo_to(&mut self, session: SessionId, mark: usize) {
+    pub(super) fn undo_to(&mut self, session: SessionId, mark: usize) {
         if let Some(number) = self.serializable_number(session) {
             self.serializable.undo_to(number, mark);
         }

@@ -102,6 +102,11 @@ pub(super) enum AgendaEntry {
         queue: u16,
         receiver: TaskId,
     },
+    /// A database learns that the client of a session has gone.
+    SessionCloses {
+        database: u16,
+        session: TaskId,
+    },
     /// The timer of a receiver's client commits its offsets.
     AutoCommit {
         task: TaskId,

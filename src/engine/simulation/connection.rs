@@ -5,9 +5,11 @@
 
 mod requests;
 
+use super::agenda::AgendaEntry;
 use super::kernel::Kernel;
 use super::trace::Party;
 use super::world::{Connection, ConnectionRole, Connections, Payload, RunningTask, TaskId};
+use crate::base::value::Millis;
 use crate::engine::broker::PendingRequest;
 use crate::engine::invariant::Asserted;
 use crate::model::program::TriggerKind;
@@ -113,11 +115,31 @@ impl Kernel<'_> {
         self.program.settings.broker(broker).transacts_where_received && task.deliveries().into_iter().any(is_open)
     }
 
-    fn close_session(&mut self, id: TaskId, database: u16) {
-        if self.world.database(database).has_session(id) {
-            let woken = self.world.databases[usize::from(database)].close(id);
-            self.wake(woken);
+    pub(super) fn close_session(&mut self, id: TaskId, database: u16) {
+        if !self.world.database(database).has_session(id) {
+            return;
         }
+        if let Some(heals_at) = self.session_kept_until(id, database) {
+            let session = self.world.next_task;
+            self.world.next_task += 1;
+            self.world.databases[usize::from(database)].renumber(id, session);
+            return self
+                .world
+                .agenda
+                .add(heals_at, AgendaEntry::SessionCloses { database, session });
+        }
+        let woken = self.world.databases[usize::from(database)].close(id);
+        self.wake(woken);
+    }
+
+    /// Set if the end of a connection does not reach its database at once.
+    fn session_kept_until(&self, id: TaskId, database: u16) -> Option<Millis> {
+        let keeps = self.program.settings.other_rule == Some(OtherRule::KeepsSessionInCut);
+        if !keeps || self.world.database(database).is_waiting(id) {
+            return None;
+        }
+        let heals_at = self.cut_off_until(self.world.instance_of(id)?, Party::Database(database))?;
+        (heals_at > self.world.now).then_some(heals_at)
     }
 
     /// The request is ahead of the end of its connection, so it keeps its transaction and the deliveries that it settles.

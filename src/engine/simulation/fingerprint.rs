@@ -229,6 +229,7 @@ impl World {
             AgendaEntry::DelayOver { .. }
             | AgendaEntry::Expires { .. }
             | AgendaEntry::Up { .. }
+            | AgendaEntry::SessionCloses { .. }
             | AgendaEntry::Heal => {
                 print.number(20u8);
                 print.exact(entry);

@@ -117,7 +117,12 @@ impl World {
     /// Only the end of a task closes its connections.
     fn check_owners(&self) -> Checked {
         let exists = |id: TaskId, rule| require(self.tasks.contains_key(&id), rule, id);
-        for id in self.databases.iter().flat_map(|database| database.busy_clients()) {
+        let is_left_behind = |id: &TaskId| {
+            let mut entries = self.agenda.entries();
+            entries.any(|(_, entry)| matches!(entry, AgendaEntry::SessionCloses { session, .. } if session == id))
+        };
+        let busy = self.databases.iter().flat_map(|database| database.busy_clients());
+        for id in busy.filter(|id| !is_left_behind(id)) {
             exists(id, "a session with a transaction or a lock has a task")?;
         }
         for id in self.broker.transaction_owners() {

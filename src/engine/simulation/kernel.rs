@@ -159,6 +159,7 @@ impl Kernel<'_> {
             AgendaEntry::GraceEnds { instance } => self.grace_ends(instance),
             AgendaEntry::Up { party } => self.up(party),
             AgendaEntry::Heal => self.heal(),
+            AgendaEntry::SessionCloses { database, session } => self.close_session(session, database),
         }
     }
 

@@ -12,6 +12,7 @@ use std::rc::Rc;
 
 mod ack_retry;
 mod arrive;
+mod atomic_batch;
 mod batch;
 mod batch_retry;
 mod call;

@@ -28,12 +28,24 @@ pub(super) fn text(preset: &Preset, linked: &str) -> Option<String> {
     patched(preset.text, &difference).filter(|text| hash(text) == released)
 }
 
+/// Adds to an earlier text the `retries off` that the preset now states: that was the default of each product when it was released.
+pub(super) fn with_stated_retries(preset: &Preset, earlier: String) -> String {
+    let lines = Vec::from_iter(preset.text.split_inclusive('\n'));
+    let has_product = earlier
+        .lines()
+        .any(|line| line.starts_with("broker ") && line.contains(" like "));
+    match lines.windows(2).find(|pair| pair[1].ends_with(" retries off\n")) {
+        Some(pair) if has_product && !earlier.contains(pair[1]) => earlier.replacen(pair[0], &pair.concat(), 1),
+        _ => earlier,
+    }
+}
+
 /// Returns the earlier text of a preset from which `shown` differs only in its faults.
 pub(in crate::export) fn original_of(preset: &Preset, shown: &str) -> Option<String> {
     let hashes = DIFFERENCES
         .lines()
         .filter_map(|line| line.strip_prefix(preset.id)?.strip_prefix(' ')?.split(' ').next());
-    let mut texts = hashes.filter_map(|linked| text(preset, linked));
+    let mut texts = hashes.filter_map(|linked| Some(with_stated_retries(preset, text(preset, linked)?)));
     texts.find(|earlier| split(earlier).others == split(shown).others)
 }
 

@@ -18,6 +18,7 @@
 //! one text there. The faults of the open design apply to all designs, so the others have no fault lines of their own.
 
 use super::checksum::hash;
+use super::earlier::with_stated_retries;
 use super::v1::{self, Faults, LinkedPreset};
 use super::{Decoded, LinkError, PlayHead, SharedComparison, TEXT_LIMIT};
 use crate::catalog::scenarios::Preset;
@@ -206,7 +207,8 @@ impl Designs {
             return Ok(text);
         }
         if design.contains('.') {
-            return Ok(self.preset(design, '.', presets)?.text);
+            let linked = self.preset(design, '.', presets)?;
+            return Ok(with_stated_retries(linked.preset, linked.text));
         }
         Err(LinkError::BadDesign(design.to_owned()))
     }
@@ -245,5 +247,5 @@ fn with_faults(linked: &LinkedPreset, parts: &[&str]) -> Result<String, LinkErro
             return Err(LinkError::UnknownPart((*part).to_owned()));
         }
     }
-    Ok(faults.joined(&preset))
+    Ok(with_stated_retries(linked.preset, faults.joined(&preset)))
 }

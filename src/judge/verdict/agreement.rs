@@ -3,7 +3,7 @@
 //! A table counts with its rows at the end. Of messages, calls and changes, the last one for each key counts.
 
 use super::excuses::Excuses;
-use super::items::{at_end, contains, events, items_ever, messages, stamps_by_identity};
+use super::items::{SetItem, at_end, causes_ever, contains, events, items_ever, messages, stamps_by_identity};
 use super::join::{RowJoin, equality, flatten};
 use super::promise_rows::PromiseRows;
 use super::subject::whole;
@@ -55,8 +55,12 @@ pub(super) fn entries(context: &CheckContext<'_>, set: &RowSet) -> Vec<(u64, Row
         let rows = rows.filter(|row| contains(set.filter.as_ref(), &row.row, context.scope()));
         return rows.map(|row| (row.identity, row.row)).collect();
     }
-    let items = items_ever(context, set).into_iter();
-    items.map(|item| (item.identities[0], item.row().clone())).collect()
+    first_versions(items_ever(context, set))
+}
+
+fn first_versions(items: Vec<SetItem>) -> Vec<(u64, Row)> {
+    let first = |item: SetItem| (item.identities[0], item.row().clone());
+    items.into_iter().map(first).collect()
 }
 
 /// One of the two sets.
@@ -79,7 +83,14 @@ impl ComparedSet {
         if let (Relation::Table { .. }, Some(comparing)) = (set.relation, comparing) {
             columns.extend(comparing.fields_of(slot));
         }
-        let (mut rows, mut seen) = (entries(context, set), BTreeSet::new());
+        let mut rows = match set.relation {
+            Relation::Queue(_) if slot == CAUSE => {
+                let conditions = Vec::from_iter(comparing.into_iter().chain([matching]));
+                first_versions(causes_ever(context, set, &conditions))
+            }
+            _ => entries(context, set),
+        };
+        let mut seen = BTreeSet::new();
         rows.reverse();
         rows.retain(|(_, row)| seen.insert(columns.iter().map(|name| row.get(name).cloned()).collect::<Vec<_>>()));
         rows.reverse();

@@ -62,8 +62,13 @@ impl PromiseCount {
 pub(super) fn counts<'a>(scenario: &'a Scenario, world: &'a World) -> impl Iterator<Item = PromiseCount> + 'a {
     let context = CheckContext::new(scenario, world);
     let count = move |promise: &Promise| match promise.scope() {
-        PromiseScope::Pairs { effect, cause, .. } => {
-            let (causes, effects) = each::count(&context, effect, cause);
+        PromiseScope::Pairs {
+            effect,
+            cause,
+            matching,
+            ..
+        } => {
+            let (causes, effects) = each::count(&context, effect, cause, matching);
             PromiseCount::Each {
                 causes,
                 cause: cause.relation,

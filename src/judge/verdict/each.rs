@@ -1,7 +1,7 @@
 //! `promise one EFFECTS for each CAUSES matching …`: phantom, lost, duplicate. For causes without effect see also `leftovers`.
 
 use super::excuses::Excuses;
-use super::items::{FactTime, SetItem, at_end, items_ever, merge_equal, messages};
+use super::items::{FactTime, SetItem, at_end, causes_ever, items_ever, merge_equal, messages};
 use super::join::RowJoin;
 use super::leftovers::CauseHolders;
 use super::past_holders::PastHolders;
@@ -26,7 +26,7 @@ pub(super) fn judge(
     excuses: &Excuses<'_>,
 ) -> Vec<Violation> {
     let effects = items_ever(context, effect);
-    let causes = merge_equal(items_ever(context, cause));
+    let causes = merge_equal(causes_ever(context, cause, &[matching]));
     let pairs = MatchedPairs::find(context, &causes, &effects, matching);
     let check = EachCheck {
         context,
@@ -54,7 +54,7 @@ pub(super) fn first_effects(
     matching: &Expr,
 ) -> Vec<(FactTime, Option<FactTime>)> {
     let effects = items_ever(context, effect);
-    let causes = merge_equal(items_ever(context, cause));
+    let causes = merge_equal(causes_ever(context, cause, &[matching]));
     let pairs = MatchedPairs::find(context, &causes, &effects, matching);
     let matched = causes.iter().zip(&pairs.effects);
     matched
@@ -101,9 +101,9 @@ pub(super) fn ambiguous_causes(context: &CheckContext<'_>, promise: &PromiseKind
 }
 
 /// Returns the numbers of causes and of effects, phantoms included.
-pub(super) fn count(context: &CheckContext<'_>, effect: &RowSet, cause: &RowSet) -> (usize, usize) {
+pub(super) fn count(context: &CheckContext<'_>, effect: &RowSet, cause: &RowSet, matching: &Expr) -> (usize, usize) {
     (
-        merge_equal(items_ever(context, cause)).len(),
+        merge_equal(causes_ever(context, cause, &[matching])).len(),
         items_ever(context, effect).len(),
     )
 }

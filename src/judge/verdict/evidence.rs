@@ -13,6 +13,10 @@ pub trait Evidence {
     fn now(&self) -> Millis;
     /// All facts of a [`Relation::Table`], [`Relation::Queue`] or [`Relation::Outside`], in their order. Never called for others.
     fn facts(&self, relation: Relation) -> &Log<Fact>;
+    /// Each message that `dedupe` has dropped although it differs from its original, with that original.
+    fn unlike_copies(&self, _queue: u16) -> Vec<(&Fact, &Fact)> {
+        Vec::new()
+    }
     /// The committed rows of a table, by ascending identity.
     fn rows(&self, database: u16, table: u16) -> Vec<(u64, Row)>;
     /// The identities of the rows that open transactions have changed.

@@ -4,10 +4,10 @@ use super::CheckContext;
 use super::evidence::{Evidence, QueuedMessage};
 use super::promise_rows::PromiseRows;
 use crate::base::fact::{Change, EventId, Fact, INITIAL, Log, Stamp};
-use crate::base::sorting::Inserting;
+use crate::base::sorting::{Inserting, SharedSort};
 use crate::base::value::{Name, Row, Value};
 use crate::model::expression::{Expr, is_true};
-use crate::model::program::{OWN, Relation, RowSet};
+use crate::model::program::{CAUSE, OWN, Relation, RowSet};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -112,6 +112,35 @@ pub(super) fn items_ever(context: &CheckContext<'_>, set: &RowSet) -> Vec<SetIte
             }
         }
     }
+    items
+}
+
+/// Returns the causes of a promise with these conditions. A message that `dedupe` has dropped is one of them if it differs from its
+/// original in a field that the promise reads.
+pub(super) fn causes_ever(context: &CheckContext<'_>, set: &RowSet, conditions: &[&Expr]) -> Vec<SetItem> {
+    let mut items = items_ever(context, set);
+    let copies = match set.relation {
+        Relation::Queue(queue) => context.evidence.unlike_copies(queue),
+        _ => Vec::new(),
+    };
+    if copies.is_empty() {
+        return items;
+    }
+
+    let mut read = Vec::from_iter(conditions.iter().flat_map(|condition| condition.fields_of(CAUSE)));
+    read.extend(set.filter.iter().flat_map(|filter| filter.fields_of(OWN)));
+    // No message of the queue has such a number.
+    let identities = (0..u64::from(u32::MAX)).rev();
+    for ((copy, original), identity) in copies.into_iter().zip(identities) {
+        let differs = read.iter().any(|name| copy.row.get(name) != original.row.get(name));
+        if differs && contains(set.filter.as_ref(), &copy.row, context.scope()) {
+            items.push(SetItem {
+                identities: vec![identity],
+                versions: vec![(copy.row.clone(), FactTime::of(copy.stamp))],
+            });
+        }
+    }
+    items.sort_shared_by_key(SetItem::since);
     items
 }
 

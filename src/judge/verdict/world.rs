@@ -19,6 +19,10 @@ impl Evidence for World {
         World::facts(self, relation)
     }
 
+    fn unlike_copies(&self, queue: u16) -> Vec<(&Fact, &Fact)> {
+        self.queue(queue).unlike_copies().collect()
+    }
+
     fn rows(&self, database: u16, table: u16) -> Vec<(u64, Row)> {
         World::rows(self, database, table)
     }

@@ -82,6 +82,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).not_taken()),
     (JourneyShape::Ends, |case| LostItem::of(case).no_route()),
     (JourneyShape::Ends, |case| case.harmful_write()),
+    (JourneyShape::Ends, |case| LostItem::of(case).left_out_unread()),
     // Different statements that each made the effect are no attempts at one work.
     (JourneyShape::Forks, |case| {
         Fork::of(case).filter(Fork::is_of_two_steps)?;

@@ -89,6 +89,7 @@ fn database(
         initial: Vec::new(),
         has_transaction_ids: false,
         id_series: 0,
+        mysql_rule: None,
     }
 }
 

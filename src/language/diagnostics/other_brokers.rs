@@ -35,7 +35,7 @@ pub(crate) static OTHER_BROKERS: [OtherBroker; 20] = [
     OtherBroker {
         name: "nsq",
         phrases: "like nsq",
-        rules: "queue NAME lease 1min volatile order any",
+        rules: "queue NAME lease 1min attempts 5 drop volatile order any",
         consumers: "channel",
         exception: "requeued",
         catch: None,
@@ -202,8 +202,8 @@ pub(crate) static OTHER_BROKERS: [OtherBroker; 20] = [
     },
 ];
 
-/// The advice for the words `like …`.
-pub(super) fn advice(found: &str, rules: &str, language: Language) -> String {
+/// The broker that the words `like …` name.
+fn find(found: &str) -> Option<&'static OtherBroker> {
     let letters = |phrase: &str| {
         let letters = phrase
             .to_ascii_lowercase()
@@ -212,14 +212,31 @@ pub(super) fn advice(found: &str, rules: &str, language: Language) -> String {
             .iter()
             .fold(letters, |rest, maker| rest.replace(maker, ""))
     };
-    let is_named = |broker: &&OtherBroker| {
-        broker
-            .phrases
-            .split("; ")
-            .any(|phrase| letters(phrase) == letters(found))
+    let found = letters(found);
+    let mut brokers = OTHER_BROKERS.iter();
+    brokers.find(|broker| broker.phrases.split("; ").any(|phrase| letters(phrase) == found))
+}
+
+/// The rules of a queue in a broker that has the name of one of these products, as in `broker redis` or `broker orders_nsq`.
+/// A limit with a dead-letter queue is left out, because it needs a further line.
+pub(crate) fn other_broker_named(name: &str, acknowledges: bool) -> Option<&'static str> {
+    let mut names = [name].into_iter().chain(name.split(['_', '-']));
+    let broker = match names.find_map(|name| find(&format!("like {name}")))? {
+        // Of Redis, only a stream has acknowledgements.
+        broker if broker.name == "redis" && acknowledges => find("like redis streams")?,
+        broker => broker,
     };
+    match broker.consumers {
+        "each" => Some("at most once"),
+        "target" => Some("order any"),
+        _ => broker.rules.strip_prefix("queue NAME ")?.rsplit("dead QUEUE").next(),
+    }
+}
+
+/// The advice for the words `like …`.
+pub(super) fn advice(found: &str, rules: &str, language: Language) -> String {
     let plain_advice = || texts::mistake_other_broker(language, &found, &rules);
-    let Some(broker) = OTHER_BROKERS.iter().find(is_named) else {
+    let Some(broker) = find(found) else {
         return plain_advice();
     };
     let advice = broker.catch.map_or_else(plain_advice, |catch| {

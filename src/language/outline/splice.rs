@@ -60,6 +60,12 @@ impl Outline<'_> {
         (end..end, text.to_owned())
     }
 
+    /// Adds `prefetch` to a `receive` line that has none.
+    pub(crate) fn stating_prefetch(&self, receive: &super::Block<'_>, prefetch: u32) -> Option<Splice> {
+        let length = if receive.words.get(2)?.is("group") { 4 } else { 2 };
+        Some(self.appended(receive.words.get(..length)?, &format!(" prefetch {prefetch}")))
+    }
+
     /// Removes words with the spaces before them.
     pub fn removed(&self, words: &[Word<'_>]) -> Splice {
         let span = words.span();

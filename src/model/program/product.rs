@@ -18,7 +18,7 @@
 //!   scenario rabbitmq-max-length        the file in `tests/fixtures/brokers/` that shows it
 //!   default lease 30s: AckWait=30s      a default as a text would write it, and in the product's own words
 //!   limit lease 12h                     the longest time that the product accepts
-//!   caveat overflow                     a note states the rule if the text meets this clause; see `settings::caveats`
+//!   caveat lease                        a note states the rule if the text meets this clause; see `settings::caveats`
 //!
 //! unsupported lease, extend https://…   clauses without effect, and why
 //!   en …
@@ -30,7 +30,8 @@
 //! 2. A new field of that file is read in `src/model/program/product`.
 //! 3. Add its name to `src/language/grammar.md` (PRODUCT) and to `docs/brokers.md`, and its word for a lease to each `bound.ftl`.
 //! 4. Remove its advice from `src/language/diagnostics/other_brokers.rs`, and its words from `src/language/editor/fixes/unsupported.txt`.
-//! 5. Where its client libraries differ, add a row to `src/search/design_check/client_rules.rs`.
+//! 5. For a default that no text can state, add a row to `src/search/design_check/product_rules.rs`. Where its client libraries differ,
+//!    add one to `client_rules.rs` beside it.
 
 mod clause;
 #[cfg(test)]
@@ -89,6 +90,8 @@ pub struct ClientRules {
     /// One receive returns at most this number of messages, also for `prefetch`, and one publish takes no more. None: `batch` has
     /// no limit, and `prefetch` fetches one by one.
     pub batch: Option<u32>,
+    /// Stands for the many messages that a receiver without a stated `prefetch` fetches. It would change every run, so it is a trial.
+    pub prefetch: Option<u32>,
 }
 
 /// The longest time that a product accepts for a clause.

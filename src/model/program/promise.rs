@@ -83,6 +83,7 @@ pub enum PromiseScope<'p> {
     Pairs {
         cause: &'p RowSet,
         effect: &'p RowSet,
+        matching: &'p Expr,
         waiting: &'p [RowSet],
     },
     /// All rows that were ever in a set, in their order.
@@ -99,8 +100,17 @@ impl Promise {
     pub fn scope(&self) -> PromiseScope<'_> {
         match &self.kind {
             PromiseKind::Each {
-                cause, effect, waiting, ..
-            } => PromiseScope::Pairs { cause, effect, waiting },
+                cause,
+                effect,
+                matching,
+                waiting,
+                ..
+            } => PromiseScope::Pairs {
+                cause,
+                effect,
+                matching,
+                waiting,
+            },
             PromiseKind::InOrder { set, .. } => PromiseScope::History(set),
             PromiseKind::No(set) | PromiseKind::AtMost(_, set) => PromiseScope::End(set),
             PromiseKind::Value { database, select, .. } => PromiseScope::Query {

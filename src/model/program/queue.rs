@@ -30,6 +30,15 @@ impl QueueSchema {
         }
     }
 
+    /// True if a message moves to a dead-letter queue after its last delivery.
+    pub(crate) fn has_dead_letter_queue(&self) -> bool {
+        match self.exhausted {
+            Exhausted::Dead(_) => true,
+            Exhausted::Keep => self.rules.own_dead_letters,
+            Exhausted::Drop => false,
+        }
+    }
+
     /// The dead-letter queue for expired messages. None: they are dropped.
     pub fn expired_to(&self) -> Option<u16> {
         match self.exhausted {

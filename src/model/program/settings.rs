@@ -35,7 +35,7 @@ pub struct Settings {
     pub(crate) end_by_timers: Option<Timers>,
     /// See [`Timers::wait_for_cut_off`]. Set only under a written `until`, and if a poll compares with the clock.
     pub(crate) wait_for_cut_off: Option<crate::base::value::Millis>,
-    /// Set only by a check that asks whether a result rests on the usual rule.
+    /// Set only by a trial.
     pub(crate) other_rule: Option<OtherRule>,
     pub(crate) allowed_differences: Vec<AllowedDifference>,
     /// Service and place of each instruction that `random()` decides.
@@ -64,11 +64,9 @@ pub(crate) struct AllowedDifference {
     pub column: Option<String>,
 }
 
-/// A behaviour of some real clients that differs from the simulation's default.
+/// A behaviour of a real server or client that a run does not have, and that no text can state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OtherRule {
-    /// A receiver takes the next message at once after a failed one.
-    NoWait,
     /// A receiver works on its prefetched messages after its connection has ended.
     KeepsPrefetched,
     /// A message that a finished pass has left unacknowledged counts against `prefetch`.
@@ -77,6 +75,10 @@ pub(crate) enum OtherRule {
     Abandons,
     /// Of several partitions with a backlog, the one with the newest message comes first.
     NewestPartitionFirst,
+    /// A database keeps the session of a client that is cut off, with its transaction and its locks, until the cut heals.
+    KeepsSessionInCut,
+    /// The entries of an SQL request with `for each` commit together or not at all.
+    AtomicBatches,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

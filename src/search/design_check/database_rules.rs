@@ -1,4 +1,5 @@
 //! Every database runs as PostgreSQL. A text that is about another product is told so, and for MySQL also the rules that it touches.
+//! Two of them are trials (`product_rules`), so only a design that fails on PostgreSQL is told of these.
 //!
 //! The rules are those of InnoDB in MySQL's reference manual: *InnoDB Error Handling*, *Consistent Nonlocking Reads*, *InnoDB Locking*,
 //! *INSERT … ON DUPLICATE KEY UPDATE* and *Case Sensitivity in String Searches*.
@@ -59,50 +60,54 @@ pub(crate) fn database_assumptions(text: &str, program: &Program, language: Lang
 }
 
 pub(crate) fn database_rules(text: &str, program: &Program) -> Vec<&'static str> {
+    if mysql_databases(text, program).is_empty() {
+        let is_other = !databases_among(text, program, &OTHERS).is_empty();
+        return Vec::from_iter(is_other.then_some("postgresql"));
+    }
+    let touched = MYSQL_RULES.iter().map(|(rule, _)| *rule);
+    touched
+        .filter(|rule| mysql_line(text, program, rule).is_some())
+        .chain(has_ids_that_differ_in_case(text).then_some("mysql-case"))
+        .chain(["mysql"])
+        .collect()
+}
+
+pub(super) fn mysql_databases(text: &str, program: &Program) -> Vec<u16> {
+    databases_among(text, program, &MYSQL)
+}
+
+fn databases_among(text: &str, program: &Program, products: &[&str]) -> Vec<u16> {
     let dialect = text
         .lines()
         .find_map(|line| line.trim_start().strip_prefix(TRANSLATED))
         .unwrap_or_default();
-    let is_among = |database: u16, products: &[&str]| {
-        let name = format!("{}.{dialect}", program.databases[usize::from(database)].name)
+    let is_among = |database: &u16| {
+        let name = format!("{}.{dialect}", program.databases[usize::from(*database)].name)
             .to_lowercase()
             .replace(['_', '-', ' '], "");
         products.iter().any(|product| name.contains(product))
     };
-    let databases = || (0..).take(program.databases.len());
-    if !databases().any(|database| is_among(database, &MYSQL)) {
-        return Vec::from_iter(
-            databases()
-                .any(|database| is_among(database, &OTHERS))
-                .then_some("postgresql"),
-        );
-    }
+    (0..).take(program.databases.len()).filter(is_among).collect()
+}
 
-    let mut statements = Vec::new();
-    for block in TriggerBlock::all(program) {
-        for (pc, _, request) in block.steps(program) {
-            if let Request::Sql {
-                database, statement, ..
-            } = request
-                && is_among(*database, &MYSQL)
-            {
-                statements.push(PlacedStatement {
-                    program,
-                    block,
-                    pc,
-                    statement: statement.main(),
-                });
-            }
-        }
-    }
-    let touched = MYSQL_RULES
-        .iter()
-        .filter(|(_, touches)| statements.iter().any(touches))
-        .map(|(rule, _)| *rule);
-    touched
-        .chain(has_ids_that_differ_in_case(text).then_some("mysql-case"))
-        .chain(["mysql"])
-        .collect()
+/// The line of the first statement on MySQL that touches a rule.
+pub(super) fn mysql_line(text: &str, program: &Program, rule: &str) -> Option<u32> {
+    let (_, touches) = MYSQL_RULES.iter().find(|(name, _)| *name == rule)?;
+    let databases = mysql_databases(text, program);
+    let mut steps = TriggerBlock::all(program).flat_map(|block| block.range(program).map(move |pc| (block, pc)));
+    steps.find_map(|(block, pc)| {
+        let Instruction::Step { line, request, .. } = &block.service(program).code[pc as usize] else {
+            return None;
+        };
+        let (_, statement) = request.sql().filter(|(database, _)| databases.contains(database))?;
+        let placed = PlacedStatement {
+            program,
+            block,
+            pc,
+            statement: statement.main(),
+        };
+        touches(&placed).then_some(*line)
+    })
 }
 
 fn statement_at(service: &Service, pc: Pc) -> Option<&Statement> {

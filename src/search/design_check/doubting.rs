@@ -19,6 +19,9 @@ use crate::search::invalid_json::InvalidJson;
 use crate::search::{RunFaults, events_with_fault, kept_in_sweeps, misleading_spellings};
 use std::rc::Rc;
 
+/// Key of the message `assumes-client`.
+const DEAD_LETTERS: &str = "dead-letters";
+
 /// The search for doubts, so far.
 pub(super) struct Doubting {
     pub text: Rc<str>,
@@ -131,6 +134,9 @@ impl DesignCheck {
         if probe.fails_request() && !doubting.unused.is_empty() {
             let unused = verdict::unused_promises(&self.subject.scenario, &end.world);
             doubting.unused.retain(|line| unused.contains(line));
+        }
+        if end.needs_dead_letters && !self.client_rules.contains(&DEAD_LETTERS) {
+            self.client_rules.push(DEAD_LETTERS);
         }
         let found = match end.world.is_endless() {
             true => &mut doubting.of_endless_probes,

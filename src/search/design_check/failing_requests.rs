@@ -4,7 +4,7 @@ use super::probe::{Probe, ProbeStandard, ProbedText};
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::Trace;
-use crate::engine::simulation::trace::{EventKind, StepOutcome};
+use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{Fault, FaultTime, Party, Pc, Point, Request, Side, StepId, StepName, StepVisits};
 use crate::model::sql::Statement;
@@ -54,10 +54,22 @@ pub(super) fn failing_requests(subject: &Rc<ProbedText>) -> Vec<Probe> {
         .map(refusal)
         .filter(|fault| has_handlers && !tried.contains(fault));
     let outages = requests.iter().filter_map(|request| outage(subject, request));
-    probes(
-        subject,
-        lost_replies.chain(lost_requests).chain(refusals).chain(outages),
-    )
+    let faults = lost_replies.chain(lost_requests).chain(refusals).chain(outages);
+    probes(subject, faults.chain(lost_async_publishes(subject)))
+}
+
+/// The program has gone on when such a publish is lost, so it is no step of a pass.
+fn lost_async_publishes(subject: &ProbedText) -> Vec<Fault> {
+    let (program, mut seen) = (&subject.scenario.program, BTreeSet::new());
+    let lost = |event: &Event| {
+        let EventKind::Buffered { step, visit, line } = event.kind else {
+            return None;
+        };
+        let instance = event.instance?;
+        let name = program.step_name(StepId { instance, step, visit })?;
+        seen.insert(line).then(|| Fault::LoseRequest(name.into()))
+    };
+    subject.trace().events.iter().filter_map(lost).collect()
 }
 
 fn under_unused_handlers(requests: &[SentRequest]) -> impl Iterator<Item = &SentRequest> {

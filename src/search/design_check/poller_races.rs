@@ -127,6 +127,8 @@ fn with_run(text: Rc<str>, scenario: Rc<Scenario>, trace: Trace) -> ProbedText {
         comparison: Rc::new(Comparison::new(&scenario, trace, events_max)),
         scenario,
         inputs: Inputs::Moved,
+        is_lengthened: false,
+        rule: None,
     }
 }
 

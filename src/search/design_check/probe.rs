@@ -1,25 +1,34 @@
 //! One run of a design that holds, with a fault that needs no crash: a slow step, a second copy or a request that fails.
 
+use super::product_rules::ProductRule;
 use super::trials::limits_only_effects;
 use crate::base::fact::EventId;
+use crate::base::value::Millis;
 use crate::engine::simulation::trace::{Ended, EventKind};
 use crate::engine::simulation::{Pass, Trace, World, beyond_until, end_of, run};
 use crate::judge::verdict::{Finding, OtherRuns, Tolerance, conclude, judge};
+use crate::language::outline::Outline;
 use crate::language::{edit, parse_if_valid};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Fault, FindingKind, Relation, Request, Scenario, StepId, StepName};
 use crate::search::comparison::{Comparison, Difference};
 use crate::search::copy_source::CopySource;
 use crate::search::doubt::{Case, Doubt, Harm, Inputs, fails_request};
-use crate::search::events_with_fault;
+use crate::search::{Horizon, Timing, events_with_fault};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The text of the design, or one with a second item, a moved input or a delay.
+#[derive(Clone)]
 pub(super) struct ProbedText {
     pub text: Rc<str>,
     pub scenario: Rc<Scenario>,
     pub comparison: Rc<Comparison>,
     pub inputs: Inputs,
+    /// It runs for longer than its author has chosen, so no `at most N` counts. `comparison` is that of the shorter run.
+    pub is_lengthened: bool,
+    /// The name of the rule of a product that its scenario has, and its text cannot state.
+    pub rule: Option<&'static str>,
 }
 
 pub(super) struct Probe {
@@ -43,7 +52,21 @@ pub(super) enum ProbeStandard {
     PromisesOfEitherOrder {
         swap: Fault,
     },
+    /// The promises, after an outage that uses up the attempts of a message in this queue.
+    Outage {
+        queue: u16,
+        /// Each message that it costs is in a dead-letter queue, so it is no failure if its effects are missing.
+        keeps_messages: bool,
+    },
 }
+
+/// The ways in which a promise breaks while its message waits in a dead-letter queue.
+const MISSING_EFFECT: [FindingKind; 4] = [
+    FindingKind::Lost,
+    FindingKind::Stuck,
+    FindingKind::DeadLettered,
+    FindingKind::WrongValue,
+];
 
 /// The end of a run with one more fault.
 pub(super) struct ProbedEnd {
@@ -52,6 +75,8 @@ pub(super) struct ProbedEnd {
     breach: Option<Finding>,
     /// A lasting breach of an `at most N` whose entries can also go away, as with a `where`.
     excess: Option<Finding>,
+    /// A promise holds only if somebody brings a dead letter back.
+    pub needs_dead_letters: bool,
 }
 
 impl ProbedText {
@@ -81,8 +106,40 @@ impl ProbedText {
             text: text.into(),
             comparison: Rc::new(Comparison::new(&scenario, trace, self.events_max())),
             scenario,
-            inputs: self.inputs,
+            ..self.clone()
         })
+    }
+
+    /// The text with time for a long fault, and for the recovery from it.
+    pub fn lengthened(&self, extra: Millis) -> Option<Rc<ProbedText>> {
+        let text = Timing::LONGER.applied(&Outline::new(&self.text), &Horizon::of(&self.text, extra, 0));
+        let mut scenario = match text == *self.text {
+            true => Rc::clone(&self.scenario),
+            false => Rc::new(parse_if_valid(&text)?),
+        };
+        // A text without `until` gets a later end by its fault line.
+        if scenario.program.settings.end_by_timers.is_some() {
+            let program = Rc::make_mut(&mut Rc::make_mut(&mut scenario).program);
+            program.until = program.until.map(|until| until + extra);
+        }
+        Some(Rc::new(ProbedText {
+            text: text.into(),
+            scenario,
+            is_lengthened: true,
+            ..self.clone()
+        }))
+    }
+
+    /// The first visit of each step in a pass, with its block.
+    pub fn first_visits(&self) -> Vec<(TriggerBlock, EventId)> {
+        let (history, mut seen) = (self.trace().history(), BTreeSet::new());
+        let mut visits = Vec::new();
+        for pass in history.passes.iter().filter(|pass| !pass.is_kept) {
+            let Some(block) = self.block_of(pass) else { continue };
+            let is_new = |step: &&EventId| history.step(**step).is_some_and(|own| seen.insert((block, own.pc)));
+            visits.extend(pass.steps.iter().filter(is_new).map(|step| (block, *step)));
+        }
+        visits
     }
 
     pub fn faults_with(&self, fault: &Fault) -> Vec<Fault> {
@@ -94,7 +151,7 @@ impl ProbedText {
     }
 
     /// `None` if the fault does not strike, or a limit has ended a run that might go on to something new.
-    fn end_with(&self, fault: &Fault, tolerated: &[FindingKind]) -> Option<ProbedEnd> {
+    fn end_with(&self, fault: &Fault, tolerated: &[FindingKind], has_dead_letters: bool) -> Option<ProbedEnd> {
         let faults = self.faults_with(fault);
         let (world, ended) = end_of(&self.scenario.program, &faults, self.events_max());
         if ended == Ended::Bound && !world.is_endless() || world.strikes().last() != Some(true) {
@@ -116,8 +173,13 @@ impl ProbedText {
         );
 
         let may_be_backlog = !limits_only_effects(&self.scenario);
-        let (excesses, breaches): (Vec<_>, Vec<_>) = conclusion
-            .findings
+        let (mut findings, mut needs_dead_letters) = (conclusion.findings, false);
+        findings.retain(|finding| {
+            let waits = has_dead_letters && MISSING_EFFECT.contains(&finding.kind);
+            needs_dead_letters |= waits;
+            !waits && !(self.is_lengthened && finding.kind == FindingKind::Growth)
+        });
+        let (excesses, breaches): (Vec<_>, Vec<_>) = findings
             .into_iter()
             .partition(|finding| may_be_backlog && finding.kind == FindingKind::Growth);
         Some(ProbedEnd {
@@ -125,6 +187,7 @@ impl ProbedText {
             excess: excesses
                 .into_iter()
                 .find(|excess| ended == Ended::Rest || self.stays_unchanged(&world, excess.subject.relation)),
+            needs_dead_letters,
             world,
         })
     }
@@ -147,7 +210,43 @@ impl ProbedText {
 impl Probe {
     /// `None` if the fault does not strike, or a limit has ended a run that might go on to something new.
     pub fn run(&self, tolerated: &[FindingKind]) -> Option<ProbedEnd> {
-        self.subject.end_with(&self.fault, tolerated)
+        let has_dead_letters = matches!(
+            self.standard,
+            ProbeStandard::Outage {
+                keeps_messages: true,
+                ..
+            }
+        );
+        self.subject.end_with(&self.fault, tolerated, has_dead_letters)
+    }
+
+    /// The same race with the rule of a product. Only the promises count.
+    pub fn race_with(&self, rule: &ProductRule) -> Option<Probe> {
+        if !matches!(self.fault, Fault::Delay(..) | Fault::DeliverAgain(_)) {
+            return None;
+        }
+        let mut subject = ProbedText::clone(&self.subject);
+        (rule.change)(
+            Rc::make_mut(&mut Rc::make_mut(&mut subject.scenario).program),
+            &subject.text,
+        );
+        subject.rule = Some(rule.name);
+        Some(self.for_promises_in(Rc::new(subject)))
+    }
+
+    /// The same fault in a text whose end cannot be compared with the usual one.
+    pub fn for_promises_in(&self, subject: Rc<ProbedText>) -> Probe {
+        let standard = match &self.standard {
+            ProbeStandard::EitherOrder { swap, is_input: true } | ProbeStandard::PromisesOfEitherOrder { swap } => {
+                ProbeStandard::PromisesOfEitherOrder { swap: swap.clone() }
+            }
+            _ => ProbeStandard::Promises,
+        };
+        Probe {
+            subject,
+            fault: self.fault.clone(),
+            standard,
+        }
     }
 
     /// True if its fault makes a request fail. Such a probe runs the text as it is written.
@@ -173,7 +272,7 @@ impl Probe {
         if let ProbeStandard::EitherOrder { swap, is_input: true } | ProbeStandard::PromisesOfEitherOrder { swap } =
             &self.standard
         {
-            let swapped = subject.end_with(swap, tolerated)?;
+            let swapped = subject.end_with(swap, tolerated, false)?;
             if swapped.breach.is_some() || swapped.world.is_endless() {
                 return None;
             }
@@ -194,14 +293,25 @@ impl Probe {
 
     fn differences(&self) -> Vec<Difference> {
         match &self.standard {
-            ProbeStandard::Promises | ProbeStandard::PromisesOfEitherOrder { .. } => Vec::new(),
+            ProbeStandard::Promises | ProbeStandard::PromisesOfEitherOrder { .. } | ProbeStandard::Outage { .. } => {
+                Vec::new()
+            }
             ProbeStandard::UsualEnd => self.subject.comparison.differences(&self.fault),
             ProbeStandard::EitherOrder { swap, .. } => self.subject.comparison.differences_from_both(&self.fault, swap),
         }
     }
 
     fn case(&self) -> Option<Case> {
+        if let Some(rule) = self.subject.rule {
+            return Some(Case::Rule(rule));
+        }
+        if let ProbeStandard::Outage { queue, .. } = self.standard {
+            let queue = &self.subject.scenario.program.queues[usize::from(queue)];
+            return Some(Case::Outage(queue.name.clone()));
+        }
         Some(match &self.fault {
+            Fault::Pause(..) => Case::LongPause,
+            Fault::Reorder(..) => Case::MessageOrder,
             Fault::Delay(visits, _) => Case::SlowStep {
                 passer: self.passer(&visits.first)?,
                 inputs: self.subject.inputs,

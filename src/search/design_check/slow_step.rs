@@ -1,5 +1,5 @@
 //! Plans races. Inputs that are a second apart never meet, so one step is made slow: just long enough for the next input to pass it,
-//! and shorter than any lease or timeout, which would ask another question.
+//! and shorter than any lease or timeout. `distant_inputs` and `long_pauses` try longer faults.
 //!
 //! The first pass of each block is slowed. If no input comes in time to pass it, a `rival` is added.
 //!
@@ -162,7 +162,7 @@ pub(super) fn passed_in_time(
 }
 
 /// One probe for each step of a pass.
-fn probes_of(subject: &Rc<ProbedText>, slow: &TimedPass<'_>, passed_at: Millis) -> Vec<Probe> {
+pub(super) fn probes_of(subject: &Rc<ProbedText>, slow: &TimedPass<'_>, passed_at: Millis) -> Vec<Probe> {
     let (trace, mut seen) = (subject.trace(), BTreeSet::new());
     let mut delays = slow.pass.steps.iter().filter_map(|id| {
         let is_new = seen.insert(subject.step_name(*id)?.step);
@@ -287,6 +287,7 @@ pub(super) fn with_second_item(subject: &ProbedText, second_input: SecondInput, 
         comparison: Rc::new(Comparison::new(&scenario, trace, events_max)),
         scenario,
         inputs: Inputs::WithSecondItem,
+        ..subject.clone()
     })
 }
 

@@ -1,5 +1,6 @@
 //! The one result of a design. Card, switches, comparison, offers, lessons, comment, picture, import, commands and library only word it.
 
+use super::product_rules::MYSQL_RULES;
 use super::{Assumption, CheckState, ClientRule, CrashOutcomes, DesignCheck};
 use crate::base::texts::{self, Language};
 use crate::judge::verdict::Verdict;
@@ -39,10 +40,12 @@ pub(crate) enum Unfinished {
 }
 
 impl DesignCheck {
-    /// True if the result of this design can rest on the rule of a product's client.
+    /// True if the result of this design can rest on the rule of a product's client, or on somebody who brings dead letters back.
     pub(crate) fn may_assume_client(design: &Scenario) -> bool {
         let has_product = design.program.brokers.iter().any(|own| own.product.is_some());
-        ClientRule::of(design).any(|rule| has_product || rule.name == "lock-in-cut")
+        let mut queues = design.program.queues.iter();
+        has_product && ClientRule::of(design).next().is_some()
+            || queues.any(|queue| queue.rules.attempts.is_some() && queue.has_dead_letter_queue())
     }
 
     pub(crate) fn result(&self) -> DesignResult {
@@ -56,6 +59,10 @@ impl DesignCheck {
         let of_copy = self.doubting.as_ref().and_then(|doubting| doubting.of_copy.as_ref());
         let rests_on_copy = of_copy
             .is_some_and(|found| is_cut || found.iter().any(|doubt| doubt.text.is_some() && doubts.contains(doubt)));
+        let mut client_rules = self.client_rules.clone();
+        if verdict.is_healthy() {
+            client_rules.retain(|rule| MYSQL_RULES.iter().all(|tried| tried.name != *rule));
+        }
         DesignResult {
             verdict: with_trials(verdict, &doubts),
             verdict_of_crashes: verdict,
@@ -63,7 +70,7 @@ impl DesignCheck {
             outcomes: self.outcomes(),
             worst: self.worst_point().map(|swept| swept.point.clone()),
             assumptions: self.assumptions(),
-            client_rules: self.client_rules.clone(),
+            client_rules,
             doubts,
             ignored_counters: self
                 .doubting

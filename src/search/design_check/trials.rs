@@ -5,7 +5,7 @@
 //!
 //! To add a doubt, add a row at the end of the table, and one to `docs/doubts.md`. Its kind is a string, which baselines store.
 
-use super::client_rules::with_settings;
+use super::product_rules::{ChangeRule, default_prefetch, named_products, other_rules, set_rule};
 use super::row_order::WrittenSelect;
 use super::second_item::{self, SecondItems};
 use crate::base::fact::Fact;
@@ -21,7 +21,7 @@ use crate::model::program::settings::OtherRule;
 use crate::model::program::value_flow::ValueFlow;
 use crate::model::program::{
     Dedupe, FaultKind, FaultLocation, Instruction, Point, Promise, PromiseKind, QueueSchema, RESTART_DEFAULT, Relation,
-    Request, Scenario, Service, Side, StepId, TriggerKind, product,
+    Request, Scenario, Service, Side, StepId, TriggerKind,
 };
 use crate::model::sql::Statement;
 use crate::search::doubt::{Case, LONG_RESTART};
@@ -49,6 +49,8 @@ pub(super) struct Trial {
     pub counts_growth: bool,
     /// Whether to report differences.
     pub compares: bool,
+    /// The rule that no text can state.
+    pub rule: Option<ChangeRule>,
 }
 
 /// A design with its run without a crash.
@@ -59,7 +61,7 @@ pub(super) struct TrialSource<'a> {
     pub events_max: u32,
 }
 
-const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 8] = [
+const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 10] = [
     without_faults,
     second_item,
     row_orders,
@@ -68,6 +70,8 @@ const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 8] = [
     crash_during_call,
     named_products,
     long_restart,
+    default_prefetch,
+    other_rules,
 ];
 
 impl TrialSource<'_> {
@@ -129,30 +133,22 @@ impl TrialSource<'_> {
         })
     }
 
-    /// The last entry decides what a copy agrees with, so that promise is about order too.
-    fn promises_order(&self) -> bool {
-        let mut promises = self.scenario.promises.iter();
-        promises.any(|promise| matches!(promise.kind, PromiseKind::InOrder { .. } | PromiseKind::Agree { .. }))
-    }
-
-    fn statement(&self, line: u32) -> Option<&Block<'_>> {
+    pub fn statement(&self, line: u32) -> Option<&Block<'_>> {
         let mut blocks = self.outline.declared("service").flat_map(Block::descendants);
         blocks.find(|block| block.line == line)
     }
 }
 
 impl Trial {
-    /// The scenario of its text, with the rule that no text can state.
-    pub fn with_rule(&self, scenario: Scenario) -> Scenario {
-        match self.case {
-            Case::PartitionOrder(_) => {
-                with_settings(&scenario, |own| own.other_rule = Some(OtherRule::NewestPartitionFirst))
-            }
-            _ => scenario,
+    /// The scenario of its text, with its rule.
+    pub fn with_rule(&self, mut scenario: Scenario) -> Scenario {
+        if let Some(change) = self.rule {
+            change(Rc::make_mut(&mut scenario.program), &self.text);
         }
+        scenario
     }
 
-    fn new(case: Case, text: String, line: Option<u32>) -> Trial {
+    pub fn new(case: Case, text: String, line: Option<u32>) -> Trial {
         Trial {
             case,
             text,
@@ -161,8 +157,15 @@ impl Trial {
             among: None,
             counts_growth: false,
             compares: true,
+            rule: None,
         }
     }
+}
+
+/// The last entry decides what a copy agrees with, so that promise is about order too.
+pub(super) fn promises_order(scenario: &Scenario) -> bool {
+    let mut promises = scenario.promises.iter();
+    promises.any(|promise| matches!(promise.kind, PromiseKind::InOrder { .. } | PromiseKind::Agree { .. }))
 }
 
 /// True if there is an `at most N`, and each counts entries that never go away. A backlog cannot break such a promise.
@@ -246,7 +249,7 @@ fn second_item(source: &TrialSource<'_>) -> Vec<Trial> {
 
 /// For each select without `order by` whose table had several rows.
 fn row_orders(source: &TrialSource<'_>) -> Vec<Trial> {
-    if !source.promises_order() {
+    if !promises_order(source.scenario) {
         return Vec::new();
     }
     let (mut lines, mut trials) = (BTreeSet::new(), Vec::new());
@@ -275,7 +278,7 @@ fn row_orders(source: &TrialSource<'_>) -> Vec<Trial> {
 /// For a queue that promises no order.
 fn message_order(source: &TrialSource<'_>) -> Vec<Trial> {
     let filters = FaultFilter::by_name_in(&source.scenario.program).into_iter();
-    let filters = filters.filter(|filter| filter.kind == FaultKind::Reorder && source.promises_order());
+    let filters = filters.filter(|filter| filter.kind == FaultKind::Reorder && promises_order(source.scenario));
     let trial = |filter| Trial {
         filter,
         ..Trial::new(Case::MessageOrder, source.outline.text.to_owned(), None)
@@ -297,11 +300,18 @@ fn other_partitions(source: &TrialSource<'_>) -> Vec<Trial> {
         let key = |fact: &Fact| fact.row.get("key").filter(|key| **key != Value::Null).cloned();
         let keys = messages.iter().map(key).inserted::<BTreeSet<_>>();
         let text = |partitions: i64| source.outline.spliced(vec![(count.span(), partitions.to_string())]);
-        let more = [1, 2].map(|more| (Case::Partitions(queue.name.clone()), text(partitions + more)));
-        let apart = [(Case::PartitionOrder(queue.name.clone()), text(MANY_PARTITIONS))];
-        let trials = more.into_iter().filter(|_| source.promises_order()).chain(apart);
+        let trial = |case, partitions| Trial::new(case, text(partitions), Some(block.line));
+        let more = [1, 2].map(|more| trial(Case::Partitions(queue.name.clone()), partitions + more));
+        let apart = Trial {
+            rule: Some(|program, _| set_rule(program, OtherRule::NewestPartitionFirst)),
+            ..trial(Case::PartitionOrder(queue.name.clone()), MANY_PARTITIONS)
+        };
+        let trials = more
+            .into_iter()
+            .filter(|_| promises_order(source.scenario))
+            .chain([apart]);
         let is_spread = keys.len() > 1 || keys.contains(&None) && messages.len() > 1;
-        is_spread.then(|| Vec::from_iter(trials.map(|(case, text)| Trial::new(case, text, Some(block.line)))))
+        is_spread.then(|| Vec::from_iter(trials))
     };
     program.queues.iter().zip(0..).filter_map(trials).flatten().collect()
 }
@@ -327,35 +337,6 @@ fn crash_during_call(source: &TrialSource<'_>) -> Vec<Trial> {
         among: Some(Rc::new(among)),
         ..Trial::new(Case::CrashDuringCall, source.outline.text.to_owned(), None)
     }))
-}
-
-/// For a broker that has the name of a product, and not its rules.
-fn named_products(source: &TrialSource<'_>) -> Vec<Trial> {
-    let trial = |broker: &Block<'_>| {
-        let name = broker.name().to_lowercase().replace('_', "-");
-        // Only JetStream has acknowledgements, and its users call it NATS too.
-        let mut lines = source.outline.declared("service").flat_map(Block::descendants);
-        let is_jetstream = name == "nats" && lines.any(|line| line.words.request().begins("ack"));
-        let named = product::find(if is_jetstream { "jetstream" } else { &name });
-        let named = named.or_else(|| product::mentioned_in(&name))?;
-        // `sqs` with `grouped` is the FIFO queue of that family.
-        let family = product::all().iter().filter(|own| own.name.starts_with(named.name));
-        let texts = [named].into_iter().chain(family).filter_map(|own| {
-            let text = edit::set_product(source.outline.text, broker.name(), Some(own.name))?;
-            Some((parse_if_valid(&text)?.notes.len(), own.name, text))
-        });
-        let (_, product, text) = texts.min_by_key(|(unsupported, ..)| *unsupported)?;
-        let case = Case::Product {
-            broker: broker.name().into(),
-            product,
-        };
-        Some(Trial::new(case, text, Some(broker.line)))
-    };
-    let brokers = source.outline.declared("broker");
-    brokers
-        .filter(|broker| !broker.words.has("like"))
-        .filter_map(trial)
-        .collect()
 }
 
 /// For a design that compares times, or in which something expires.

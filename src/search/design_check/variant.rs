@@ -1,6 +1,6 @@
 //! The variants of a design that a check can sweep beside the design itself, and their failures.
 
-use super::client_rules::{ClientRule, RuleTest, with_settings};
+use super::client_rules::ClientRule;
 use super::probe::Probe;
 use super::trials::Trial;
 use super::{Assumption, second_item};
@@ -12,11 +12,8 @@ use crate::search::doubt::Case;
 use crate::search::{CheckOptions, CrashSweep, EventLimit, FaultFilter, RunFaults, Sampling, Timing, TimingPlan};
 
 use crate::language::{self, outline::Outline};
-use crate::model::program::{Exhausted, Fault, FindingKind, Promise, PromiseKind, Relation, RowSet, Scenario};
+use crate::model::program::{Fault, FindingKind, Promise, PromiseKind, Relation, RowSet, Scenario};
 use std::rc::Rc;
-
-/// The rule of a client is tried at a sample of the places if it multiplies them by more than this.
-const GROWTH_MAX: usize = 4;
 
 /// The conditions under which a design fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -226,8 +223,8 @@ impl CheckedDesign {
         Some((scenario, options))
     }
 
-    /// `None` if the variant cannot be made, or its run has no end. `points` is the number of crash points of the design.
-    pub fn sweep_of(&self, variant: &Variant, points: usize) -> Option<CrashSweep> {
+    /// `None` if the variant cannot be made, or its run has no end.
+    pub fn sweep_of(&self, variant: &Variant) -> Option<CrashSweep> {
         let short = || CheckOptions {
             extra_run: None,
             events_max: EventLimit::Short,
@@ -235,7 +232,12 @@ impl CheckedDesign {
             ..self.options.clone()
         };
         let (scenario, mut options) = match variant {
-            Variant::Timings | Variant::Doubts | Variant::Usage(_) | Variant::Probes | Variant::Probe(_) => {
+            Variant::Timings
+            | Variant::Client(_)
+            | Variant::Doubts
+            | Variant::Usage(_)
+            | Variant::Probes
+            | Variant::Probe(_) => {
                 return None;
             }
             Variant::Timing(_, text) if self.seeks_breach => self.for_breach(text)?,
@@ -258,10 +260,6 @@ impl CheckedDesign {
                 (options.standing, options.faults_max) = (faults.clone(), 0);
                 ((*self.scenario).clone(), options)
             }
-            Variant::Client(rule) => match rule.test {
-                RuleTest::Sweep(change) => (with_settings(&self.scenario, change), short()),
-                RuleTest::Run(_) => return None,
-            },
             Variant::Without(feature) => (feature.removed(&self.scenario), short()),
             Variant::Fault { filter, alone } => {
                 let mut options = short();
@@ -283,12 +281,7 @@ impl CheckedDesign {
         }
         // A second item may double the run.
         let (scenario, events_max) = (Rc::new(scenario), self.events_max.saturating_mul(2));
-        let mut sweep = CrashSweep::start(&scenario, &options, events_max);
-        // A client that does not wait repeats a failure thousands of times.
-        if matches!(variant, Variant::Client(_)) && !sweep.is_endless && sweep.points.len() > points * GROWTH_MAX {
-            options.sampling = Some(Sampling::Rounds);
-            sweep = CrashSweep::start(&scenario, &options, events_max);
-        }
+        let sweep = CrashSweep::start(&scenario, &options, events_max);
         (!sweep.is_endless).then_some(sweep)
     }
 }
@@ -296,8 +289,7 @@ impl CheckedDesign {
 /// Adds the promise that no queue has dead letters.
 fn without_dead_letters(scenario: &Scenario) -> Scenario {
     let queues = (0..).zip(&scenario.program.queues);
-    let queues =
-        queues.filter(|(_, queue)| matches!(queue.exhausted, Exhausted::Dead(_)) || queue.rules.own_dead_letters);
+    let queues = queues.filter(|(_, queue)| queue.has_dead_letter_queue());
     let mut scenario = scenario.clone();
     scenario.promises.extend(queues.map(|(queue, _)| Promise {
         condition: "".into(),

@@ -4,6 +4,7 @@ use crate::change::edits::reading::editable::{Editable, free};
 use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{action, does, is_inline, split_handler};
 use crate::language::outline::{Block, Splice, Word, Words};
+use crate::model::program::TriggerKind;
 
 /// A failure ends the loop over a batch, so that no later message overtakes.
 pub fn stop_batch(editable: &Editable<'_>) -> Vec<String> {
@@ -57,6 +58,23 @@ pub fn fetch_one(editable: &Editable<'_>) -> Vec<String> {
         let splices = Vec::from_iter(["prefetch", "batch"].iter().filter_map(|word| set_to_one(block, word)));
         Some(splices).filter(|own| !own.is_empty())
     }))
+}
+
+/// A consumer whose product fetches many messages by default takes one at a time.
+pub fn state_prefetch(editable: &Editable<'_>) -> Vec<String> {
+    let program = &editable.scenario.program;
+    let stated = |trigger: &Block<'_>| {
+        let TriggerKind::Receive { queue, .. } = editable.facts_of(trigger)?.kind else {
+            return None;
+        };
+        let broker = &program.brokers[usize::from(program.queues[usize::from(*queue)].broker)];
+        broker.product?.client().prefetch?;
+        let is_open = !["prefetch", "batch", "parallel"]
+            .iter()
+            .any(|word| trigger.words[2..].has(word));
+        editable.stating_prefetch(trigger, 1).filter(|_| is_open)
+    };
+    editable.each(editable.triggers().filter_map(stated))
 }
 
 fn set_to_one(receiver: &Block<'_>, word: &str) -> Option<Splice> {

@@ -32,6 +32,15 @@ pub fn idempotent_producer(editable: &Editable<'_>) -> Vec<String> {
     with_setting(editable, "idempotence", "on", can)
 }
 
+/// A client whose repeated publish the broker would store twice does not repeat it.
+pub fn no_retries(editable: &Editable<'_>) -> Vec<String> {
+    let repeats = |client: &Client<'_>| {
+        let publishes = client.block.descendants().iter().any(|line| line.words.has("publish"));
+        client.settings.retries.is_some() && !client.settings.idempotent && publishes
+    };
+    with_setting(editable, "retries", "off", repeats)
+}
+
 /// The consumer commits its offset after the work, instead of a timer.
 pub fn commit_after_work(editable: &Editable<'_>) -> Vec<String> {
     let timed = clients(editable).filter(|client| client.settings.auto_commit.is_some() && client.receives);

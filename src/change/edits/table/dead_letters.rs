@@ -1,4 +1,5 @@
-//! The edits that take a poison message out of the way: one that fails at each delivery, and so blocks its queue.
+//! The edits that add a dead-letter queue. Two take a poison message out of the way: one that fails at each delivery, and so blocks
+//! its queue. One keeps a sound message whose attempts an outage has used up.
 //!
 //! The promises decide whether that message may go. If one of them counts it, the check finds it *dead-lettered*.
 
@@ -16,7 +17,9 @@ use crate::engine::simulation::{Pass, Trace, run};
 use crate::language::outline::{Block, Body, Splice};
 use crate::model::program::part::Part;
 use crate::model::program::product::Clause;
-use crate::model::program::{Exhausted, FaultKind, QueueSchema, Relation, Request, TriggerKind};
+use crate::model::program::{
+    EffectCount, Exhausted, FaultKind, PromiseKind, QueueSchema, Relation, Request, TriggerKind,
+};
 use std::cell::LazyCell;
 
 /// Deliveries after which a message is given up. The message `edit-clause` and docs/change-a-design.md repeat the number.
@@ -29,6 +32,50 @@ pub fn dead_letter(editable: &Editable<'_>) -> Vec<String> {
         poisoned
             .map(|(line, schema)| with_dead_letters(editable, line, schema, &format!(" attempts {DELIVERIES_MAX}"))),
     )
+}
+
+/// Gives each queue that limits its attempts a dead-letter queue.
+pub fn keep_dead_letters(editable: &Editable<'_>) -> Vec<String> {
+    let limited = editable
+        .queues()
+        .filter(|(_, schema)| loses_exhausted(editable, schema));
+    editable.texts(limited.map(|(line, schema)| with_dead_letters(editable, line, schema, "")))
+}
+
+/// The same for the queue of one receiver, if its promises ask for an effect.
+pub fn in_handler(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
+    let mut promises = editable.scenario.promises.iter();
+    let is_owed = promises.any(|own| {
+        !matches!(
+            own.kind,
+            PromiseKind::Each {
+                count: EffectCount::AtMostOne,
+                ..
+            }
+        )
+    });
+    let Some(&TriggerKind::Receive { queue, .. }) = editable.facts_of(trigger).map(|block| block.kind) else {
+        return Vec::new();
+    };
+    let schema = &editable.scenario.program.queues[usize::from(queue)];
+    let line = editable.declaration(Part::Queue(queue));
+    let line = line.filter(|_| is_owed && loses_exhausted(editable, schema));
+    Vec::from_iter(line.map(|line| editable.spliced(with_dead_letters(editable, line, schema, ""))))
+}
+
+/// A dead-letter queue gets none of its own, and a queue that nobody reads needs none.
+fn loses_exhausted(editable: &Editable<'_>, schema: &QueueSchema) -> bool {
+    let queues = &editable.scenario.program.queues;
+    let is_own = |queue: u16| std::ptr::eq(&queues[usize::from(queue)], schema);
+    let is_read = editable
+        .facts
+        .iter()
+        .any(|block| matches!(block.kind, TriggerKind::Receive { queue, .. } if is_own(*queue)));
+    let is_dead = queues
+        .iter()
+        .any(|other| matches!(other.exhausted, Exhausted::Dead(dead) if is_own(dead)));
+    let is_limited = schema.rules.attempts.is_some() && !schema.has_dead_letter_queue();
+    is_limited && is_read && !is_dead && supports(editable, schema, Clause::Dead)
 }
 
 /// Where the product counts no deliveries, the receiver itself moves a message that it must refuse to a dead-letter queue.

@@ -5,6 +5,7 @@ use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{action, does, variable};
 use crate::change::edits::switches::renewal;
 use crate::language::outline::{Block, Body, Splice, Words};
+use crate::model::program::part::Part;
 use crate::model::program::product::{self, Clause};
 use crate::model::program::{Exhausted, PromiseKind, QueueSchema, Relation};
 
@@ -88,6 +89,17 @@ pub fn unlimited_attempts(editable: &Editable<'_>) -> Vec<String> {
         same.all(|other| other.rules.attempts.is_none()).then_some(text)
     });
     unlimited.collect()
+}
+
+/// A full queue refuses a new message, where its product would drop the oldest one.
+pub fn refuse_when_full(editable: &Editable<'_>) -> Vec<String> {
+    let program = &editable.scenario.program;
+    let queues = (0..).zip(&program.queues);
+    let dropping =
+        queues.filter(|(queue, schema)| schema.rules.capacity.is_some() && program.settings.queue(*queue).drops_oldest);
+    let lines = dropping.filter_map(|(queue, _)| editable.declaration(Part::Queue(queue)));
+    let unstated = lines.filter(|line| !line.words[2..].has("overflow"));
+    editable.each(unstated.map(|line| editable.appended(&line.words, " overflow refused")))
 }
 
 /// The queue makes more delivery attempts before it gives up.

@@ -181,9 +181,10 @@ impl ConsumerGroup {
         self.member(receiver).map(|member| member.rules).unwrap_or_default()
     }
 
-    /// The member that reads a partition; none until the rebalance.
+    /// The member that reads a partition; none until the rebalance. A client learns of that only when its poll is used up.
     pub fn owner(&self, partition: usize) -> Option<Receiver> {
-        self.readers[partition].filter(|_| !self.needs_rebalance)
+        let is_within_poll = |reader: &Receiver| self.member(*reader).is_some_and(|member| member.poll.is_some());
+        self.readers[partition].filter(|reader| !self.needs_rebalance || is_within_poll(reader))
     }
 
     pub fn join(&mut self, receiver: Receiver, rules: MemberRules) {

@@ -1,5 +1,5 @@
-//! A rebalance that waits until every member asks for messages again, as in Kafka's classic protocol. Until then the group gets no
-//! messages, and commits of the old generation count.
+//! A rebalance that waits until every member asks for messages again, as in Kafka's classic protocol. Until then a member gets only
+//! the rest of its poll, and commits of the old generation count.
 //!
 //! A dead member holds the group up until its session ends, a busy one at most for the lease (`max.poll.interval.ms`).
 

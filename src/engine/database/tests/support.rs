@@ -77,6 +77,7 @@ pub fn schema() -> DatabaseSchema {
         initial: Vec::new(),
         has_transaction_ids: false,
         id_series: 0,
+        mysql_rule: None,
     }
 }
 

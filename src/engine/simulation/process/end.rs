@@ -10,7 +10,6 @@ use super::PassEnd;
 use crate::base::fact::EventId;
 use crate::engine::invariant::Asserted;
 use crate::model::expression::{ErrorClass, Failure};
-use crate::model::program::settings::OtherRule;
 use crate::model::program::{Intake, TriggerKind};
 use std::rc::Rc;
 
@@ -148,10 +147,7 @@ impl Kernel<'_> {
         } else {
             0
         };
-        let wait = match self.program.settings.other_rule {
-            Some(OtherRule::NoWait) => TRAVEL,
-            _ => backoff(task.setbacks),
-        };
+        let wait = backoff(task.setbacks);
         if wait > TRAVEL {
             task.rests_until = now + wait;
         } else if !task.fetched.is_empty() && is_plain {

@@ -157,6 +157,7 @@ impl Kernel<'_> {
                 },
                 Payload::Sql(parameters),
             ) => {
+                self.begin_atomic_batch(id);
                 let (stamp, index) = (self.stamp(), usize::from(*database));
                 let schema = &program.databases[index];
                 let (found, now) = (&self.world.databases[index], self.world.now);

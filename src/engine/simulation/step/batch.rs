@@ -219,7 +219,8 @@ impl Kernel<'_> {
             batch.failed.push_back_mut((batch.current, failure));
         }
         if batch.current + 1 == batch.entries.len() {
-            return Some(batch.answer());
+            self.end_atomic_batch(id);
+            return Some(self.world.tasks.get(&id)?.batch_request()?.answer());
         }
         sent.turn_to(sent.visit? + 1);
         if task.state == TaskState::Waiting {

@@ -171,6 +171,7 @@ fn program() -> Program {
             initial: Vec::new(),
             has_transaction_ids: false,
             id_series: 0,
+            mysql_rule: None,
         }],
         brokers: vec![BrokerSchema::plain(Rc::from("rabbit"))],
         queues: vec![

@@ -4,12 +4,12 @@ use super::super::reason::Reason;
 use super::super::trace_query::{TableAccess, TraceQuery};
 use super::writes::DecidingWrite;
 use crate::base::fact::{EventId, Fact};
-use crate::base::value::{Name, Row};
+use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::{Branch, BranchRead, Lookup, MemoryContent, Pass};
 use crate::judge::journey::Entry;
-use crate::model::expression::ErrorClass;
+use crate::model::expression::{ErrorClass, Slot};
 use crate::model::program::routes::{TriggerBlock, leads_to};
-use crate::model::program::{InstanceId, Instruction, Pc, Request};
+use crate::model::program::{InstanceId, Instruction, Pc, Relation, Request};
 use crate::model::sql::Statement;
 
 /// A step that a branch left out.
@@ -167,7 +167,36 @@ impl<'a> TraceQuery<'a> {
             MemoryContent::Other => None,
         };
         let reason = reason?.and(self.state_write(write.clone()));
+        let reason = match event.and_then(|event| self.meant_for_other_instance(event, who, *slot)) {
+            Some(misdelivery) => misdelivery.and(Some(reason)),
+            None => reason,
+        };
         Some(Skip { reason, write })
+    }
+
+    /// The variable of another instance had a value of the message that a shared queue gave to this one.
+    fn meant_for_other_instance(&self, event: EventId, who: InstanceId, slot: Slot) -> Option<Reason> {
+        let pass = self.pass_at(event)?;
+        let ((queue, number), delivery) = pass.message.zip(pass.began_by)?;
+        let (service, ..) = self.program.process(who).filter(|(_, own, _)| own.instances > 1)?;
+        let world = self.trace.world_at(delivery);
+        let mut messages = world.facts(Relation::Queue(queue)).iter();
+        let message = &messages.find(|fact| fact.identity == number)?.row;
+
+        let awaited = |instance: InstanceId| {
+            let held = match world.instance(instance).memory.get(usize::from(slot))? {
+                Value::List(items) => items.as_slice(),
+                single => std::slice::from_ref(single),
+            };
+            let mut values = message.values().iter();
+            values.find(|value| **value != Value::Null && held.contains(value))
+        };
+        let instances = (0..).map_while(|instance| Some((instance, self.program.process(instance)?.0)));
+        let mut others = instances.filter(|(instance, own)| *own == service && *instance != who);
+        let (other, value) = others.find_map(|(instance, _)| Some((instance, awaited(instance)?)))?;
+        awaited(who).is_none().then_some(())?;
+        say!(self, [delivery] =>
+            why_other_instance_waited(variable(who, slot), who(other), place(Relation::Queue(queue)), value(value), who(who)))
     }
 
     fn skip_for_result(

@@ -10,7 +10,7 @@ use crate::engine::simulation::{Branch, Pass, PassOutcome, UsedStatement};
 use crate::judge::journey::Entry;
 use crate::model::expression::ErrorClass;
 use crate::model::program::conditions::is_by_key;
-use crate::model::program::{Pc, Request};
+use crate::model::program::{Pc, Request, TriggerKind};
 use crate::model::sql::Statement;
 
 impl<'s> LostItem<'_, 's> {
@@ -81,6 +81,23 @@ impl<'s> LostItem<'_, 's> {
             let (_, look) = self.last_step_that_found(row)?;
             trace.left_loop(look, row)
         })
+    }
+
+    /// No pass has read the item, but a write made the last pass that could have made its effect leave that out.
+    pub fn left_out_unread(&self) -> Option<Reason> {
+        let trace = self.trace;
+        self.journey.passes.is_empty().then_some(())?;
+        let mut passes = trace.history.passes.iter().rev();
+        let (branch, wanted) = passes.find_map(|pass| self.branch_without_effect(pass))?;
+        let skip = trace.skip(branch, wanted, &self.journey.entries)?;
+
+        let write = skip.write?.event?;
+        let is_start = matches!(trace.block_at(write)?.kind(trace.program), TriggerKind::Start);
+        let restart = trace.pass_at(write)?.began_by.filter(|_| is_start);
+        let at_start = restart.and_then(|restart| say!(trace, [write, restart] => why_written_at_restart(who(write))));
+        let mut reason = skip.reason.and(at_start);
+        reason.events.insert(0, write);
+        Some(reason)
     }
 
     /// True for the pass of another message in the queue of the cause. Such a message can be about the same item.

@@ -17,6 +17,7 @@ type Convert = fn(&str) -> Option<String>;
 const SETTINGS: &[(&str, Convert)] = &[
     ("compared", flag),
     ("client batch", count),
+    ("client prefetch", count),
     ("dedupe instead", dedupe),
     ("drops exhausted", flag),
     ("heartbeat", time),

@@ -70,7 +70,6 @@ pub(crate) fn caveats(
             Clause::StartsAt => {
                 readers.any(|(number, _)| client(number).starts_at_end && !client(number).offset_stored)
             }
-            Clause::Prefetch => readers.any(|(_, own)| fetches_singly(program, own, broker)),
             Clause::Extend => {
                 product.limit(clause).is_some_and(|limit| limit.most < length) && readers.any(|(_, own)| renews(own))
             }
@@ -89,15 +88,6 @@ pub(crate) fn caveats(
 
 fn reads(program: &Program, service: &Service, broker: u16) -> bool {
     received(service).any(|queue| program.queues[usize::from(queue)].broker == broker)
-}
-
-fn fetches_singly(program: &Program, service: &Service, broker: u16) -> bool {
-    service.triggers.iter().any(|trigger| match trigger.kind {
-        TriggerKind::Receive { queue, prefetch, .. } => {
-            program.queues[usize::from(queue)].broker == broker && prefetch <= 1
-        }
-        _ => false,
-    })
 }
 
 fn may_be_slow(scenario: &Scenario, service: &Service) -> bool {
