@@ -39,7 +39,7 @@ doubt-if-message-order = in einer Queue ohne feste Reihenfolge eine Nachricht ei
 doubt-if-partitions = die Schlüssel von `{ $queue }` in andere Partitionen fallen
 doubt-if-partition-order = eine spätere Nachricht aus `{ $queue }` eine in einer anderen Partition überholt
 doubt-if-product = der Broker `{ $broker }` sich wie das echte Produkt verhält (`{ $rules }`)
-doubt-if-prefetch = ein Empfänger ohne `prefetch` viele Nachrichten auf einmal holt, wie bei { $product }
+doubt-if-prefetch = ein Empfänger ohne `prefetch` viele Nachrichten auf einmal holt (Standard bei { $product })
 doubt-if-rule = { $rule ->
     [prefetched] der Client wie der Java-Client von RabbitMQ vorab geholte Nachrichten nach dem Ende seiner Verbindung noch verarbeitet
     [open-messages] unbestätigte Nachrichten wie bei RabbitMQ das `prefetch` ihres Consumers füllen
@@ -132,6 +132,8 @@ trial-cure = { $rule ->
     [lock-after-crash] Nimm eine Session: Schreibe `grouped` in die Zeile der Queue, und gib den Nachrichten einen `key`.
     [lock-in-cut] Warte auf die Sperre, mit `for update` ohne `skip locked`, oder schreibe `fail`, wenn die Zeile gesperrt ist.
     [batch] Schreibe `on conflict do nothing`, oder sende die fehlgeschlagenen Einträge einzeln noch einmal.
+    [claim] Prüfe in der Transaktion, die das Ergebnis schreibt, ob die Arbeit noch offen ist: Markiere die Zeile mit `n = update … where … and status <> 'done'`, und schreibe unter `if n = 0` die Zeilen `rollback` und `done`. Ein Aufruf braucht einen Idempotenzschlüssel.
+    [version] Gib jeder Nachricht eine Version, speichere sie in der Zeile, und schreibe nur eine neuere: `… where version < :m.version`.
     [single-delivery] Dieses Produkt stellt von selbst keine Nachricht erneut zu. Nimm eines, das es tut, oder schreibe `lease 30s` in die Zeile der Queue, wenn dein Code offene Nachrichten wie mit XAUTOCLAIM übernimmt.
     [mysql-duplicate-key] Beginne den Block `on duplicate` mit `rollback`.
    *[mysql-repeatable-read] Lies die Zeile mit `for update`, oder lies und schreibe sie in einer Anweisung.

@@ -50,16 +50,16 @@ doubt-if-partitions = the keys of `{ $queue }` fall into other partitions
 doubt-if-partition-order = a later message of `{ $queue }` overtakes one in another partition
 # Arguments: $broker, $rules
 doubt-if-product = the broker `{ $broker }` behaves like the real product (`{ $rules }`)
-doubt-if-prefetch = a receiver without `prefetch` fetches many messages at once, as it does with { $product }
+doubt-if-prefetch = a receiver without `prefetch` fetches many messages at once (the default of { $product })
 doubt-if-rule = { $rule ->
-    [prefetched] the client still handles its prefetched messages after its connection has ended, as RabbitMQ’s Java client does
-    [open-messages] unacknowledged messages fill the `prefetch` of their consumer, as they do with RabbitMQ
-    [abandon] a failed message comes again at once, as with the processor of the Service Bus SDK
-    [lock-after-crash] a message stays locked after the crash of its receiver, as it can with Service Bus
-    [lock-in-cut] the database keeps the locks of a client that is cut off, as PostgreSQL does
-    [batch] one failed entry undoes its whole SQL batch, as with JDBC and PostgreSQL
-    [mysql-duplicate-key] a duplicate key undoes only its statement and the commit keeps the others, as with MySQL
-   *[mysql-repeatable-read] at repeatable read the second writer overwrites the first without an error, as with MySQL
+    [prefetched] the client still handles its prefetched messages after its connection has ended (as RabbitMQ’s Java client does)
+    [open-messages] unacknowledged messages fill the `prefetch` of their consumer (as they do with RabbitMQ)
+    [abandon] a failed message comes again at once (as with the processor of the Service Bus SDK)
+    [lock-after-crash] a message stays locked after the crash of its receiver (as it can with Service Bus)
+    [lock-in-cut] the database keeps the locks of a client that is cut off (as PostgreSQL does)
+    [batch] one failed entry undoes its whole SQL batch (as with JDBC and PostgreSQL)
+    [mysql-duplicate-key] a duplicate key undoes only its statement and the commit keeps the others (as with MySQL)
+   *[mysql-repeatable-read] at repeatable read the second writer overwrites the first without an error (as with MySQL)
 }
 doubt-if-without-faults = the faults of the text do not happen
 
@@ -167,6 +167,8 @@ trial-cure = { $rule ->
     [lock-after-crash] Use a session: write `grouped` in the line of the queue, and give the messages a `key`.
     [lock-in-cut] Wait for the lock, with `for update` and without `skip locked`, or `fail` if the row is locked.
     [batch] Write `on conflict do nothing`, or send the failed entries again, one by one.
+    [claim] Check the claim in the transaction that writes the result: mark the row with `n = update … where … and status <> 'done'`, and below `if n = 0` write `rollback` and `done`. A call needs an idempotency key.
+    [version] Give each message a version, store it in the row, and write only a newer one: `… where version < :m.version`.
     [single-delivery] This product hands no message out again by itself. Use one that does, or, if your code claims pending messages as XAUTOCLAIM does, write `lease 30s` in the line of the queue.
     [mysql-duplicate-key] Begin the `on duplicate` block with `rollback`.
    *[mysql-repeatable-read] Read the row with `for update`, or read and write it in one statement.

@@ -141,15 +141,16 @@ impl Doubt {
                 [None, None] => texts::doubt_if_longer_run(language).to_owned(),
             }
         };
+        let breach = match harm {
+            Harm::Breach(finding) => Some(finding.kind),
+            Harm::Differences(_) | Harm::Endless => None,
+        };
         let sentence = |language| {
             let doubt = harm.sentence(&condition(language), holds, scenario, language);
-            match case {
-                Case::SecondCopy(source) => format!("{doubt} {}", source.sentence(language)),
-                Case::Product { rules, .. } if rules.starts_with("attempts 1 ") || rules == "at most once" => {
-                    format!("{doubt} {}", texts::trial_cure(language, "single-delivery"))
-                }
-                Case::Rule(rule) => format!("{doubt} {}", texts::trial_cure(language, rule)),
-                _ => doubt,
+            match (case, case.cure(breach)) {
+                (Case::SecondCopy(source), _) => format!("{doubt} {}", source.sentence(language)),
+                (_, Some(cure)) => format!("{doubt} {}", texts::trial_cure(language, cure)),
+                (_, None) => doubt,
             }
         };
         let needs_longer_restart = fault.is_some() && matches!(case, Case::LongRestart(time) if *time > LONG_RESTART);
@@ -161,10 +162,7 @@ impl Doubt {
                 Harm::Endless => Some(TrialFailure::endless()),
                 Harm::Differences(_) => None,
             },
-            breach: match harm {
-                Harm::Breach(finding) => Some(finding.kind),
-                Harm::Differences(_) | Harm::Endless => None,
-            },
+            breach,
             race: matches!(case, Case::SlowStep { .. }).then(|| Translated::new(condition)),
             subject: harm.subject(scenario),
             line,
@@ -258,6 +256,19 @@ impl Case {
             Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) | Case::PartitionOrder(_) => DoubtKind::Order,
             Case::Product { .. } | Case::Prefetch(_) | Case::Rule(_) => DoubtKind::Product,
             Case::WithoutFaults => DoubtKind::WithoutFaults,
+        }
+    }
+
+    /// The key of the message `trial-cure`, for the failures that *Fix it* may have no offer for.
+    fn cure(&self, breach: Option<FindingKind>) -> Option<&'static str> {
+        match (self, breach) {
+            (Case::Rule(rule), _) => Some(rule),
+            (Case::Product { rules, .. }, _) if rules.starts_with("attempts 1 ") || rules == "at most once" => {
+                Some("single-delivery")
+            }
+            (Case::LongPause, Some(FindingKind::Duplicate | FindingKind::WrongValue)) => Some("claim"),
+            (Case::MessageOrder, Some(FindingKind::WrongValue)) => Some("version"),
+            _ => None,
         }
     }
 

@@ -137,6 +137,40 @@ fn built_systems_end_green() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
+fn repaired_systems_end_green_with_each_broker_that_stores_messages() {
+    const PRODUCTS: [&str; 8] = [
+        "rabbitmq",
+        "rabbitmq-quorum",
+        "kafka",
+        "sqs",
+        "sqs-fifo",
+        "servicebus",
+        "jetstream",
+        "artemis",
+    ];
+    let (first, mut flaws) = (setting("REPAIRED_SEED", 0), Vec::new());
+    for seed in first..first + setting("REPAIRED", 1) {
+        let (mut model, additions) = built(seed);
+        add(&mut model, "service:Shop", "event");
+        let offers_max = OFFERS_FOR_EACH_ADDITION * (additions + 1);
+        repaired(&mut model, offers_max).expect("green");
+        let plain = model.session.text.clone();
+        let broker = crate::support::read(&plain).program.brokers[0].name.clone();
+        for product in PRODUCTS {
+            let text = crashpoint::language::edit::set_product(&plain, &broker, Some(product)).expect("a broker");
+            update(&mut model, Command::Edit(text.into()));
+            update(&mut model, Command::EditDone);
+            match repaired(&mut model, offers_max) {
+                Ok(taken) => println!("seed {seed}, {product}: {} more offers", taken.len()),
+                Err(reason) => flaws.push(format!("seed {seed}, {product}: {reason}\n{}", model.session.text)),
+            }
+        }
+    }
+    assert_eq!(flaws.join("\n"), "");
+}
+
+#[test]
 fn the_shop_with_two_consumers_is_mended_at_once_up_to_its_mail() {
     let mut model = shop_with_two_consumers();
     let taken = repaired(&mut model, 2).expect("green");

@@ -58,37 +58,7 @@ fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
             "only with publisher confirms",
             ("like rabbitmq", "like sqs"),
         ),
-        (
-            "join-during-long-poll",
-            "first works through its whole poll",
-            ("takes 17s", "takes 9s"),
-        ),
-        (
-            "mysql-duplicate-key",
-            "undoes only its statement",
-            ("seen = true", "rollback"),
-        ),
         ("mysql-duplicate-key", "behaves as PostgreSQL", ("mysql", "store")),
-        (
-            "mysql-repeatable-read",
-            "second writer overwrites",
-            ("level repeatable read", "level serializable"),
-        ),
-        (
-            "quorum-database-restart",
-            "a plain client takes it again at once",
-            ("down d at 1s for 10s", "down d at 20s for 10s"),
-        ),
-        (
-            "prefetch-after-connection-loss",
-            "still handles them",
-            ("down b during Mailer.rest.1", "down b during Mailer.rest.3"),
-        ),
-        (
-            "rabbitmq-open-message",
-            "the consumer stalls",
-            ("prefetch 1", "prefetch 2"),
-        ),
         (
             "kafka-failed-pass",
             "seeks back to a failed message",
@@ -103,26 +73,6 @@ fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
             "rabbitmq-message-in-restart",
             "is not persistent",
             ("down bus at 10s", "down bus at 50s"),
-        ),
-        (
-            "servicebus-handler-throws",
-            "abandons it at once",
-            ("down d at 1s", "down d at 9min"),
-        ),
-        (
-            "servicebus-crash-keeps-lock",
-            "may keep it locked",
-            ("set v = :m.id", "set v = greatest(v, :m.id)"),
-        ),
-        (
-            "cut-client-keeps-lock",
-            "PostgreSQL keeps them",
-            ("after WorkerA.select-jobs.1", "at 30s"),
-        ),
-        (
-            "jdbc-batch-one-duplicate",
-            "a JDBC batch",
-            ("values (:m.id) for", "values (:m.id) on conflict do nothing for"),
         ),
         (
             "jetstream-dedupe-restart",
@@ -213,7 +163,7 @@ fn a_text_about_mysql_is_told_the_rule_that_it_touches_also_if_it_fails() {
     )
     .text;
     assert!(
-        command(&["run"], &imported).1.contains("MySQL is not simulated"),
+        command(&["run"], &imported).1.contains("of MySQL, only the rules"),
         "{imported}"
     );
 }

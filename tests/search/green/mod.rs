@@ -15,6 +15,7 @@ mod respelled_races;
 mod runs;
 mod slow_timers;
 mod timings;
+mod trials;
 mod waiting_polls;
 
 use crate::texts::*;
