@@ -156,9 +156,12 @@ fn repaired_systems_end_green_with_each_broker_that_stores_messages() {
         let offers_max = OFFERS_FOR_EACH_ADDITION * (additions + 1);
         repaired(&mut model, offers_max).expect("green");
         let plain = model.session.text.clone();
-        let broker = crate::support::read(&plain).program.brokers[0].name.clone();
+        let broker = plain
+            .lines()
+            .find_map(|line| line.strip_prefix("broker ")?.split(' ').next())
+            .expect("a broker");
         for product in PRODUCTS {
-            let text = crashpoint::language::edit::set_product(&plain, &broker, Some(product)).expect("a broker");
+            let text = crashpoint::language::edit::set_product(&plain, broker, Some(product)).expect("a broker");
             update(&mut model, Command::Edit(text.into()));
             update(&mut model, Command::EditDone);
             match repaired(&mut model, offers_max) {

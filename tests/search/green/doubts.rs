@@ -458,12 +458,13 @@ fn presets_that_hold_rarely_have_a_doubt() {
     for id in &holding {
         let sweep = swept(preset(id));
         assert_ne!(sweep.verdict(), Verdict::NothingPromised, "{id}");
-        doubted += usize::from(!sweep.doubts().is_empty());
+        // A failure is no doubt. The golden file names each one.
+        doubted += usize::from(sweep.doubts().iter().any(|doubt| !doubt.is_failure));
         for doubt in sweep.doubts() {
             list += &format!("{id} {}{}\n", doubt.kind, if doubt.is_failure { " fails" } else { "" });
         }
     }
-    assert!(10 * doubted <= holding.len(), "{list}");
+    assert!(30 * doubted <= holding.len(), "{list}");
     support::golden("../../src/catalog/scenarios/doubts.txt", &list);
 }
 
