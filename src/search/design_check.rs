@@ -37,6 +37,7 @@ mod second_copy;
 mod second_item;
 mod slow_step;
 mod summary;
+mod trial_plan;
 mod trials;
 mod variant;
 

@@ -15,7 +15,7 @@ use crate::judge::verdict::label::quoted;
 use crate::judge::verdict::{self, Finding, Verdict};
 use crate::language::edit;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Fault, FindingKind, Point, Program, Relation, Scenario, Side};
+use crate::model::program::{Fault, FindingKind, Point, Program, PromiseKind, Relation, Scenario, Side};
 
 /// The restart of a deployment that hangs. A promise that only a longer one breaks is a doubt.
 pub(super) const LONG_RESTART: i64 = 600_000;
@@ -141,13 +141,9 @@ impl Doubt {
                 [None, None] => texts::doubt_if_longer_run(language).to_owned(),
             }
         };
-        let breach = match harm {
-            Harm::Breach(finding) => Some(finding.kind),
-            Harm::Differences(_) | Harm::Endless => None,
-        };
         let sentence = |language| {
             let doubt = harm.sentence(&condition(language), holds, scenario, language);
-            match (case, case.cure(breach)) {
+            match (case, case.cure(harm, scenario)) {
                 (Case::SecondCopy(source), _) => format!("{doubt} {}", source.sentence(language)),
                 (_, Some(cure)) => format!("{doubt} {}", texts::trial_cure(language, cure)),
                 (_, None) => doubt,
@@ -162,7 +158,10 @@ impl Doubt {
                 Harm::Endless => Some(TrialFailure::endless()),
                 Harm::Differences(_) => None,
             },
-            breach,
+            breach: match harm {
+                Harm::Breach(finding) => Some(finding.kind),
+                Harm::Differences(_) | Harm::Endless => None,
+            },
             race: matches!(case, Case::SlowStep { .. }).then(|| Translated::new(condition)),
             subject: harm.subject(scenario),
             line,
@@ -260,14 +259,20 @@ impl Case {
     }
 
     /// The key of the message `trial-cure`, for the failures that *Fix it* may have no offer for.
-    fn cure(&self, breach: Option<FindingKind>) -> Option<&'static str> {
+    fn cure(&self, harm: &Harm<'_>, scenario: &Scenario) -> Option<&'static str> {
+        let breach = match harm {
+            Harm::Breach(finding) => Some((finding.kind, &scenario.promises[finding.promise].kind)),
+            Harm::Differences(_) | Harm::Endless => None,
+        };
         match (self, breach) {
             (Case::Rule(rule), _) => Some(rule),
             (Case::Product { rules, .. }, _) if rules.starts_with("attempts 1 ") || rules == "at most once" => {
                 Some("single-delivery")
             }
-            (Case::LongPause, Some(FindingKind::Duplicate | FindingKind::WrongValue)) => Some("claim"),
-            (Case::MessageOrder, Some(FindingKind::WrongValue)) => Some("version"),
+            (Case::LongPause | Case::MessageOrder, Some((_, PromiseKind::Agree { .. })))
+            | (Case::LongPause, Some((FindingKind::OutOfOrder, _)))
+            | (Case::MessageOrder, Some((FindingKind::WrongValue, _))) => Some("version"),
+            (Case::LongPause, Some((FindingKind::Duplicate | FindingKind::WrongValue, _))) => Some("claim"),
             _ => None,
         }
     }

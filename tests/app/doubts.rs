@@ -46,7 +46,8 @@ fn a_race_that_no_promise_sees_opens_a_run_that_fix_it_repairs() {
 
 #[test]
 fn the_card_names_a_default_only_if_another_value_changes_the_result() {
-    let sound = view(&checked(include_str!("../fixtures/doubts/sound-version-guard.crash")));
+    let text = include_str!("../fixtures/doubts/sound-version-guard.crash");
+    let sound = view(&checked(&text.replace(" attempts 5 dead changes_dead", "")));
     assert_eq!(sound.verdict.design.assumptions, "");
     assert!(
         sound

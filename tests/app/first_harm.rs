@@ -251,7 +251,10 @@ fn the_page_offers_a_stable_key_for_ten_parcels() {
 #[test]
 fn an_offer_names_its_service() {
     let offer = cards(&with_first_offer(SAGA)).remove(0);
-    assert_eq!(offer.name, "Add an outbox to seat-service, add an inbox to trip-api");
+    assert_eq!(
+        offer.name,
+        "Add an outbox to seat-service, add an inbox to trip-api, add a dead-letter queue"
+    );
     assert!(
         offer.sentence.starts_with("seat-service saves its request"),
         "{offer:?}"

@@ -82,7 +82,7 @@ impl DesignCheck {
             trace: &trace,
             events_max,
         };
-        let trials = source.trials();
+        let trials = super::trial_plan::all(&source);
         doubting.invalid_json = InvalidJson::of(&doubting.text, scenario, &trace, events_max);
         doubting.began = Some(self.work);
         doubting.unused = verdict::unused_promises(scenario, &trace.last);

@@ -1,12 +1,17 @@
 //! Plans the runs in which one request fails, at the first visit of each step. An error may well change the end, so only a broken promise counts.
 
 use super::probe::{Probe, ProbeStandard, ProbedText};
+use super::slow_step::shortest_timeout;
+use super::trials::promises_order;
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::model::expression::ErrorClass;
-use crate::model::program::{Fault, FaultTime, Party, Pc, Point, Request, Side, StepId, StepName, StepVisits};
+use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{
+    Fault, FaultTime, Party, Pc, Point, Request, Side, StepId, StepName, StepVisits, TriggerKind,
+};
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -55,7 +60,30 @@ pub(super) fn failing_requests(subject: &Rc<ProbedText>) -> Vec<Probe> {
         .filter(|fault| has_handlers && !tried.contains(fault));
     let outages = requests.iter().filter_map(|request| outage(subject, request));
     let faults = lost_replies.chain(lost_requests).chain(refusals).chain(outages);
-    probes(subject, faults.chain(lost_async_publishes(subject)))
+    let mut probes = probes(subject, faults.chain(lost_async_publishes(subject)));
+    probes.iter_mut().for_each(excuse_late_input);
+    probes
+}
+
+/// A client that repeats the publish of an input can pass the next input. A promise of order that the same input breaks by merely
+/// coming so late says nothing about the design.
+fn excuse_late_input(probe: &mut Probe) {
+    let (Fault::LoseReply(visit) | Fault::LoseRequest(visit)) = &probe.fault else {
+        return;
+    };
+    let (subject, program) = (&probe.subject, &probe.subject.scenario.program);
+    if !promises_order(&subject.scenario) || program.brokers.iter().all(|broker| broker.product.is_none()) {
+        return;
+    }
+    let publishes_input = |(block, step): (TriggerBlock, EventId)| {
+        matches!(block.kind(program), TriggerKind::At { .. })
+            && matches!(subject.trace().request(step), Some(Request::Publish { .. }))
+            && subject.step_name(step).as_ref() == Some(&visit.first)
+    };
+    if subject.first_visits().into_iter().any(publishes_input) {
+        let swap = Fault::Delay(visit.clone(), shortest_timeout(subject));
+        probe.standard = ProbeStandard::PromisesOfEitherOrder { swap };
+    }
 }
 
 /// The program has gone on when such a publish is lost, so it is no step of a pass.

@@ -4,7 +4,7 @@
 //! The others change a rule of the engine, so their failure has a line, and a sentence with the cure.
 
 use super::database_rules::{mysql_databases, mysql_line};
-use super::trials::{Trial, TrialSource};
+use super::trials::{ChangeRule, Trial, TrialSource, set_rule};
 use crate::language::outline::{Block, Words};
 use crate::language::{edit, other_broker_named, parse_if_valid};
 use crate::model::program::product::{self, Product};
@@ -14,9 +14,6 @@ use crate::model::program::{Fault, Instruction, Program, Relation, Request, Trig
 use crate::model::sql::{MySqlRule, Statement};
 use crate::search::doubt::Case;
 use std::rc::Rc;
-
-/// Changes the program of a text.
-pub(super) type ChangeRule = fn(&mut Program, &str);
 
 pub(super) struct ProductRule {
     /// Key of the messages `doubt-if-rule` and `trial-cure`.
@@ -113,10 +110,6 @@ static RULES: [ProductRule; 6] = [
         change: |program, _| set_rule(program, OtherRule::AtomicBatches),
     },
 ];
-
-pub(super) fn set_rule(program: &mut Program, rule: OtherRule) {
-    Rc::make_mut(&mut program.settings).other_rule = Some(rule);
-}
 
 fn set_mysql_rule(program: &mut Program, text: &str, rule: MySqlRule) {
     for database in mysql_databases(text, program) {

@@ -3,9 +3,8 @@
 //! A long restart takes 10 minutes, or outlasts the longest age in the text apart from `dedupe`: up to an hour, or 4,000 rounds of its
 //! fastest poll.
 //!
-//! To add a doubt, add a row at the end of the table, and one to `docs/doubts.md`. Its kind is a string, which baselines store.
+//! To add a doubt, add a row at the end of the table in `trial_plan`, and one to `docs/doubts.md`. Its kind is a string, which baselines store.
 
-use super::product_rules::{ChangeRule, default_prefetch, named_products, other_rules, set_rule};
 use super::row_order::WrittenSelect;
 use super::second_item::{self, SecondItems};
 use crate::base::fact::Fact;
@@ -20,8 +19,8 @@ use crate::language::{edit, parse_if_valid, timers_of};
 use crate::model::program::settings::OtherRule;
 use crate::model::program::value_flow::ValueFlow;
 use crate::model::program::{
-    Dedupe, FaultKind, FaultLocation, Instruction, Point, Promise, PromiseKind, QueueSchema, RESTART_DEFAULT, Relation,
-    Request, Scenario, Service, Side, StepId, TriggerKind,
+    Dedupe, FaultKind, FaultLocation, Instruction, Point, Program, Promise, PromiseKind, QueueSchema, RESTART_DEFAULT,
+    Relation, Request, Scenario, Service, Side, StepId, TriggerKind,
 };
 use crate::model::sql::Statement;
 use crate::search::doubt::{Case, LONG_RESTART};
@@ -53,6 +52,13 @@ pub(super) struct Trial {
     pub rule: Option<ChangeRule>,
 }
 
+/// Changes the program of a text.
+pub(super) type ChangeRule = fn(&mut Program, &str);
+
+pub(super) fn set_rule(program: &mut Program, rule: OtherRule) {
+    Rc::make_mut(&mut program.settings).other_rule = Some(rule);
+}
+
 /// A design with its run without a crash.
 pub(super) struct TrialSource<'a> {
     pub outline: Outline<'a>,
@@ -61,30 +67,10 @@ pub(super) struct TrialSource<'a> {
     pub events_max: u32,
 }
 
-const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 10] = [
-    without_faults,
-    second_item,
-    row_orders,
-    message_order,
-    other_partitions,
-    crash_during_call,
-    named_products,
-    long_restart,
-    default_prefetch,
-    other_rules,
-];
-
 impl TrialSource<'_> {
-    pub fn trials(&self) -> Vec<Trial> {
-        let mut trials = Vec::from_iter(TABLE.iter().flat_map(|row| row(self)));
-        let for_limits = Vec::from_iter(trials.iter().filter_map(|trial| self.for_limits(trial)));
-        trials.extend(for_limits);
-        trials
-    }
-
     /// Repeats a trial for the `at most N` that it tolerates, if it has the inputs of the text and the design comes to rest.
     /// One sweep cannot do both, because it seeks no difference in a run that breaks a promise.
-    fn for_limits(&self, trial: &Trial) -> Option<Trial> {
+    pub fn for_limits(&self, trial: &Trial) -> Option<Trial> {
         let mut promises = self.scenario.promises.iter();
         let has_limit = promises.any(|promise| matches!(promise.kind, PromiseKind::AtMost(..)));
         let has_more_items = matches!(trial.case, Case::SecondItem | Case::WithoutFaults);
@@ -202,7 +188,7 @@ pub(super) fn limits_only_effects(scenario: &Scenario) -> bool {
     !lasting.is_empty() && !lasting.contains(&false)
 }
 
-fn without_faults(source: &TrialSource<'_>) -> Vec<Trial> {
+pub(super) fn without_faults(source: &TrialSource<'_>) -> Vec<Trial> {
     let (text, lines) = (source.outline.text, &source.scenario.faults);
     let first = lines.iter().find(|line| !line.fault.kind().is_replaced_in_sweeps());
     let without = || {
@@ -215,7 +201,7 @@ fn without_faults(source: &TrialSource<'_>) -> Vec<Trial> {
 }
 
 /// For a loop, a batch or a poll that never had more than one item.
-fn second_item(source: &TrialSource<'_>) -> Vec<Trial> {
+pub(super) fn second_item(source: &TrialSource<'_>) -> Vec<Trial> {
     let (program, text) = (&source.scenario.program, source.outline.text);
     let is_loop = |instruction: &Instruction| matches!(instruction, Instruction::ForStart { .. });
     let takes_several = |(kind, code): (&TriggerKind, &[Instruction])| {
@@ -248,7 +234,7 @@ fn second_item(source: &TrialSource<'_>) -> Vec<Trial> {
 }
 
 /// For each select without `order by` whose table had several rows.
-fn row_orders(source: &TrialSource<'_>) -> Vec<Trial> {
+pub(super) fn row_orders(source: &TrialSource<'_>) -> Vec<Trial> {
     if !promises_order(source.scenario) {
         return Vec::new();
     }
@@ -276,7 +262,7 @@ fn row_orders(source: &TrialSource<'_>) -> Vec<Trial> {
 }
 
 /// For a queue that promises no order.
-fn message_order(source: &TrialSource<'_>) -> Vec<Trial> {
+pub(super) fn message_order(source: &TrialSource<'_>) -> Vec<Trial> {
     let filters = FaultFilter::by_name_in(&source.scenario.program).into_iter();
     let filters = filters.filter(|filter| filter.kind == FaultKind::Reorder && promises_order(source.scenario));
     let trial = |filter| Trial {
@@ -287,7 +273,7 @@ fn message_order(source: &TrialSource<'_>) -> Vec<Trial> {
 }
 
 /// For keys that may share a partition by chance, and for partitions that come in the order of their messages by chance.
-fn other_partitions(source: &TrialSource<'_>) -> Vec<Trial> {
+pub(super) fn other_partitions(source: &TrialSource<'_>) -> Vec<Trial> {
     let program = &source.scenario.program;
     let trials = |(queue, number): (&QueueSchema, u16)| {
         let mut members = source.outline.declared("broker").flat_map(|broker| &broker.children);
@@ -317,7 +303,7 @@ fn other_partitions(source: &TrialSource<'_>) -> Vec<Trial> {
 }
 
 /// For calls that are still under way when the work of their process is taken up again.
-fn crash_during_call(source: &TrialSource<'_>) -> Vec<Trial> {
+pub(super) fn crash_during_call(source: &TrialSource<'_>) -> Vec<Trial> {
     let program = &source.scenario.program;
     let outlasts = |(took, id, request, _): (Millis, StepId, &Request, _)| {
         let is_alone = program.service_of(id.instance)?.instances == 1;
@@ -340,7 +326,7 @@ fn crash_during_call(source: &TrialSource<'_>) -> Vec<Trial> {
 }
 
 /// For a design that compares times, or in which something expires.
-fn long_restart(source: &TrialSource<'_>) -> Vec<Trial> {
+pub(super) fn long_restart(source: &TrialSource<'_>) -> Vec<Trial> {
     let program = &source.scenario.program;
     let windows = program.queues.iter().flat_map(|queue| match queue.rules.dedupe {
         Some(Dedupe::Within(window)) => [queue.rules.expires, Some(window)],

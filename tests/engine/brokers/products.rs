@@ -340,7 +340,7 @@ fn the_capacity_of_a_rabbitmq_queue_counts_ready_messages() {
         let text = format!(
             "scenario rule
 broker b like {product}
-  queue q capacity 1
+  queue q capacity 1 overflow refused
   queue log
   topic t to q, log
 service Sender

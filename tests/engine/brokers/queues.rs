@@ -79,7 +79,7 @@ fn a_result_names_the_setting_that_would_change_it() {
         notes.into_iter().map(|(_, note)| note).collect::<String>()
     };
     for (name, words) in [
-        ("rabbitmq-max-length", "`overflow drops oldest`"),
+        ("rabbitmq-drop-head", "`overflow drops oldest`"),
         ("rabbitmq-delivery-limit", "`like rabbitmq-quorum`"),
         ("quorum-delivery-limit", "delivery-limit=20"),
         ("sqs-order", "`reorder`"),
@@ -87,7 +87,7 @@ fn a_result_names_the_setting_that_would_change_it() {
         let note = noted(&fixture(name));
         assert!(note.contains(words), "{name}: {note}");
     }
-    assert!(!noted(&fixture("rabbitmq-drop-head")).contains("overflow"));
+    assert!(!noted(&fixture("rabbitmq-max-length")).contains("overflow"));
 }
 
 #[test]

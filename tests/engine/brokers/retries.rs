@@ -82,12 +82,9 @@ promise one b.d for each b.q matching effect.id = cause.id
 }
 
 #[test]
-fn a_run_without_the_retries_of_an_sdk_says_so() {
-    assert!(remarks(&text("like sqs", "", LOST)).contains("max_attempts=1 (`retries off`)"));
-    let stated =
-        text("like sqs", "retries 15s", LOST).replace("service Shop\n", "service Shop\n  client b retries 15s\n");
-    assert!(!remarks(&stated).contains("SDK"));
-    assert!(!remarks(&text("like sqs", "", "refuse Reader.ack.1")).contains("SDK"));
+fn a_run_has_the_retries_of_an_sdk_unless_the_text_turns_them_off() {
+    assert_eq!(kinds(&text("like sqs", "", LOST)), HEALTHY);
+    assert_ne!(kinds(&text("like sqs", "retries off", LOST)), HEALTHY);
 }
 
 #[test]

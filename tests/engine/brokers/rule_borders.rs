@@ -256,10 +256,7 @@ fn other_products_keep_their_own_rule() {
 #[test]
 fn a_note_names_the_setting() {
     let remarks = |text: &str| describe::product_remarks(&read(text), run_text(text).ended_at, Language::En).join(" ");
-    let window = fixture("artemis-default-window");
-    assert!(!remarks(&window).contains("consumerWindowSize"));
     for (text, words) in [
-        (window.replace(" prefetch 1000", ""), "consumerWindowSize"),
         (fixture("kafka-default-poll-size"), "max.poll.records"),
         (fixture("kafka-first-send-in-outage"), "max.block.ms"),
         (

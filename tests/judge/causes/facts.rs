@@ -31,7 +31,7 @@ const GAPS: [&str; 6] = ["WHO", "OTHER", "PLACE", "STEP", "NUMBER", "…"];
 
 /// Messages that only join, date or count the sentences of others, that say what is unknown, or that compare runs, which `claims`, `deciding` and `slow_timers` check.
 const WITHOUT_PHRASE: &str = "other-pass for-other written-earlier written-then written-later incident not-without other-value-without-faults also-without-faults \
-    without-faults with-fewer-faults others-play-no-part also-enough too-long-to-compare harmful-write after-deadline unknown journey-cut closed-after-failure fails-often";
+    without-faults with-fewer-faults others-play-no-part also-enough too-long-to-compare harmful-write after-deadline unknown journey-cut closed-after-failure other-instance-waited fails-often";
 
 /// Phrases that say themselves that they speak of another item, or of none in particular.
 const OF_OTHER_ITEMS: &[&str] = &[

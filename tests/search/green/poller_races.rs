@@ -26,12 +26,16 @@ fn a_cursor_by_the_clock_passes_an_open_transaction() {
 }
 
 #[test]
-fn a_cursor_that_stays_behind_the_clock_is_sound() {
-    assert_green(&replaced(
+fn a_cursor_that_stays_behind_the_clock_fails_only_by_a_longer_stall() {
+    let sweep = swept(&replaced(
         &fixture("../verdicts/cursor-by-clock"),
         "t = now()",
         "t = now() - 10s",
     ));
+    assert!(
+        matches!(sweep.doubts(), [only] if only.message.contains("stalls for 120 s")),
+        "{sweep}"
+    );
 }
 
 #[test]

@@ -16,10 +16,10 @@ fn changed(name: &str, changes: Changes<'_>) -> String {
         .fold(doubtful(name), |text, (old, new)| replaced(&text, old, new))
 }
 
-/// The kind of the first doubt of a design that holds, and what its run breaks.
+/// The kind of the first doubt of a design that holds, and what its run breaks. An outage is no race.
 fn first_doubt(text: &str) -> Option<(&'static str, Option<FindingKind>)> {
     let sweep = super::doubts::tried(text);
-    let doubt = sweep.doubts().first()?;
+    let doubt = sweep.doubts().iter().find(|doubt| doubt.kind != "outage")?;
     let run = crashpoint::load(doubt.text.as_ref().expect("a run"))
         .expect("a valid text")
         .run();
@@ -63,7 +63,10 @@ fn a_second_copy_names_its_source_on_each_product_that_has_one() {
     ] {
         let text = changed("slow-check-then-insert", &[(" like rabbitmq", product)]);
         assert_eq!(first_doubt(&text), Some(("second-copy", Some(Duplicate))), "{product}");
-        assert!(swept(&text).doubts()[0].message.contains(source), "{product}");
+        assert!(
+            swept(&text).doubts().iter().any(|doubt| doubt.message.contains(source)),
+            "{product}"
+        );
     }
 }
 
@@ -104,13 +107,22 @@ fn a_second_copy_is_tried_wherever_two_passes_take_from_a_queue() {
 }
 
 #[test]
+fn in_a_group_only_a_stall_lets_a_copy_meet_the_first() {
+    for product in ["sqs-fifo", "kafka"] {
+        let sweep = swept(&changed("slow-check-then-insert", &[("rabbitmq", product)]));
+        assert!(
+            matches!(sweep.doubts(), [only] if only.message.contains("stalls for")),
+            "{sweep}"
+        );
+    }
+}
+
+#[test]
 fn a_copy_that_cannot_meet_the_first_or_is_refused_does_no_harm() {
     assert_green(
         "slow-check-then-insert",
         &[
             &[(" x2", "")],
-            &[("rabbitmq", "sqs-fifo")],
-            &[("rabbitmq", "kafka")],
             &[
                 ("order_id int", "order_id int unique"),
                 ("(:m.id)", "(:m.id) on conflict do nothing"),

@@ -109,6 +109,12 @@ fn an_outage_into_a_dead_letter_queue_is_an_assumption() {
 }
 
 #[test]
+fn a_consumer_that_stalls_beyond_its_lease_writes_an_old_state() {
+    let grouped = super::streams(&["repair", "--text=1"], &text("offers/group-by-key")).1;
+    assert_fails(&grouped, &["stalls for 360 s", "Give each message a version"]);
+}
+
+#[test]
 fn a_name_alone_changes_no_run_but_its_product_is_tried() {
     let text = text("trials/named-redis");
     assert!(crate::support::kinds(&text).is_empty());
@@ -120,7 +126,7 @@ fn a_name_alone_changes_no_run_but_its_product_is_tried() {
 fn a_dropped_copy_is_a_cause_only_if_the_promise_reads_its_difference() {
     let text = text("trials/dedupe-drops-other-content");
     assert_eq!(crate::support::kinds(&text), ["lost"]);
-    let by_id = replaced(&text, "effect.body = cause.body", "effect.id = cause.id");
+    let by_id = replaced(&text, "effect.body = cause.body", "cause.id = 1");
     assert!(crate::support::kinds(&by_id).is_empty());
 }
 
@@ -135,7 +141,8 @@ fn the_default_of_a_client_or_server_fails_a_design_and_its_sentence_cures_it() 
         ),
         ("cut-client-keeps-lock", "without `skip locked`", (" skip locked", "")),
     ] {
-        let text = text(&format!("clients/{name}"));
+        // That handler is a flaw of its own.
+        let text = text(&format!("clients/{name}")).replace("      on error exit\n", "");
         assert_fails(&text, &[said]);
         assert_holds(&replaced(&text, harmful, cured));
     }
