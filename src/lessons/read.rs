@@ -58,7 +58,8 @@ pub(super) fn checked(text: &str) -> Result<Lesson, Vec<LessonError>> {
 /// Reads a lesson whose scenarios the tests have compiled.
 pub(super) fn built_in(text: &str) -> Option<Lesson> {
     let mut file = LessonFile::split(text).ok()?;
-    Some(file.lesson(text)).filter(|_| file.errors.is_empty())
+    let lesson = file.lesson(text);
+    file.errors.is_empty().then_some(lesson)
 }
 
 #[derive(Default)]

@@ -277,7 +277,7 @@ fn use_following(
         from_top.at_result().scrolled,
         band.height,
     );
-    let followed = Some(sheet.head_row).filter(|_| timeline.head.is_moved);
+    let followed = timeline.head.is_moved.then_some(sheet.head_row);
     let shown = use_mut_ref(|| None);
     let (timeline, band, viewport) = (timeline.clone(), band.clone(), surface.viewport.clone());
     let measured_height = use_state_eq(|| None);

@@ -130,7 +130,7 @@ impl Flows {
         let role = self.role(other);
         let other = match step.verb {
             Verb::Call if other == actor && step.every.is_none() => self.external(),
-            Verb::Call if self.is_request(arrow, step) => Some(other).filter(|_| !step.has_key)?,
+            Verb::Call if self.is_request(arrow, step) => (!step.has_key).then_some(other)?,
             Verb::Call if step.every.is_some() => return None,
             Verb::Call if matches!(role, Outside | Origin) || role == Service && !step.has_key => other,
             Verb::Publish if matches!(role, Broker | Service) => other,

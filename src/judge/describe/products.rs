@@ -84,7 +84,7 @@ pub(crate) fn setting_notes(
         let list = each.collect::<Vec<_>>().join(", ");
         let evidence = evidence(product, language);
         let defaults = texts::settings_assumed(language, &broker.name, &evidence, &product.title, &list);
-        let defaults = Some(defaults.as_str()).filter(|_| !of_broker.is_empty());
+        let defaults = (!of_broker.is_empty()).then_some(defaults.as_str());
         let caveats = settings::caveats(scenario, length, number, &of_broker).into_iter();
         let all: Vec<&str> = defaults
             .into_iter()

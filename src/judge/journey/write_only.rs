@@ -46,7 +46,7 @@ fn consulted(program: &Program, request: &Request, has_result: bool) -> Vec<Rela
         Statement::Update(_) | Statement::Delete(_) if !has_result => tables.retain(|table| *table != own),
         Statement::Insert(insert) if !has_result => {
             let is_upsert = insert.on_conflict.as_ref().is_some_and(|own| own.update.is_some());
-            tables.extend(Some(own).filter(|_| !is_upsert && has_chosen_key(program, own)));
+            tables.extend((!is_upsert && has_chosen_key(program, own)).then_some(own));
         }
         _ => tables.extend(program.written_by(request)),
     }

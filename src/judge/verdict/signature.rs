@@ -131,7 +131,7 @@ impl SignatureWriter<'_> {
             Some((column, value)) => texts::sign_missing_with(self.language, &column, place, &quoted(&value)),
             None => texts::sign_missing(self.language, place),
         };
-        let seen = Some(seen).filter(|_| is_visible(cause));
+        let seen = is_visible(cause).then_some(seen);
         seen.into_iter()
             .chain([missing])
             .chain(self.none_waits(waiting))

@@ -164,14 +164,16 @@ fn a_shared_inbox_gets_its_consumer_in_the_check_too() {
 
 #[test]
 fn an_inbox_that_commits_early_gets_one_transaction_around_all_its_work() {
-    for name in ["early-inbox", "../public-reports/unfinished-marker-answers-500"] {
-        // A limit of attempts is a second flaw: an outage uses them up.
-        let all = offers(&text(name).replace(" attempts 6 drop", ""));
-        assert_eq!(
-            Vec::from_iter(all.iter().map(named)),
-            ["repair one-transaction"],
-            "{name}"
-        );
+    // The report has a second flaw: an outage uses up the attempts of its web hook.
+    for (name, offer) in [
+        ("early-inbox", "repair one-transaction"),
+        (
+            "../public-reports/unfinished-marker-answers-500",
+            "step one-transaction",
+        ),
+    ] {
+        let all = offers(&text(name));
+        assert_eq!(Vec::from_iter(all.iter().map(named)), [offer], "{name}");
         assert!(all[0].text.contains("\n    commit\n    ack "), "{}", all[0].text);
     }
 }

@@ -54,7 +54,7 @@ impl Document {
 
     fn code_blocks(&self) -> Vec<CodeBlock<'_>> {
         let parts: Vec<&str> = self.text.split("```").collect();
-        let blocks = parts.chunks_exact(2).map(|pair| {
+        let blocks = parts.as_chunks::<2>().0.iter().map(|pair| {
             let (language, text) = pair[1].split_once('\n').expect("a line after the fence");
             let above = pair[0].lines().last().unwrap_or_default();
             let file = above.strip_prefix("<!-- file: ");

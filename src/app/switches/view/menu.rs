@@ -143,8 +143,10 @@ pub(super) fn view(state: &SwitchesState, row: Option<&RowView>, session: &Sessi
             tables: tables(part, saved_table, program),
             is_service: matches!(part, Part::Service(_)),
             // The longer "Remove input" takes its place.
-            state: Some(texts::menu_show_state(language, part.kind()))
-                .filter(|_| menu.removable_input(program).is_none()),
+            state: menu
+                .removable_input(program)
+                .is_none()
+                .then(|| texts::menu_show_state(language, part.kind())),
         }),
         inputs: part.map_or_else(Vec::new, |part| inputs(part, menu.input.unwrap_or(0), program)),
         groups: entry_groups(state, row.map_or(&[], |row| &row.entries), part, program),

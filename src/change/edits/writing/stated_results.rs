@@ -38,7 +38,7 @@ fn mark(text: &str) -> String {
     {
         let shape = block.children.len().to_string();
         let words = block.words.iter().map(|word| word.text).chain([&*shape]);
-        for byte in words.flat_map(|word| word.bytes().chain([b' '])) {
+        for byte in words.flat_map(|word| word.bytes().chain(*b" ")) {
             hash = (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
         }
     }

@@ -212,7 +212,7 @@ impl<'a> TraceQuery<'a> {
         // The one row of an aggregate is no row of the table, and an offset hides rows that match.
         let counts = matches!(request.sql()?.1, Statement::Select(own) if own.items.aggregates || own.offset.is_some());
         let is_empty = read.event.is_none_or(|event| self.rows(event) == Some(0));
-        let found = Some(self.found_by(read)).filter(|_| !counts && !read.event.is_some_and(has_failed))?;
+        let found = (!counts && !read.event.is_some_and(has_failed)).then(|| self.found_by(read))?;
         if found.is_empty() && access != TableAccess::Inserts || is_empty && access == TableAccess::Changes {
             let miss = self.miss(read, None);
             let reason = match access {

@@ -40,7 +40,7 @@ impl<'s> Fork<'_, 's> {
         };
         match first.received_at() > second.received_at() {
             true => Some(attempts.swapped()),
-            false => Some(attempts).filter(|_| !std::ptr::eq(first, second)),
+            false => (!std::ptr::eq(first, second)).then_some(attempts),
         }
     }
 

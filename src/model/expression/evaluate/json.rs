@@ -52,7 +52,7 @@ pub(super) fn parsed(text: &str) -> Result<Json, Failure> {
 /// `jsonb_build_object`, with the values of its arguments.
 pub(super) fn object(arguments: &[Expr], values: &[Value]) -> Result<Value, Failure> {
     let mut fields = serde_json::Map::new();
-    for (pair, exprs) in values.chunks_exact(2).zip(arguments.chunks_exact(2)) {
+    for (pair, exprs) in values.as_chunks::<2>().0.iter().zip(arguments.as_chunks::<2>().0) {
         if pair[0] == Value::Null {
             return Err(error("key must not be null"));
         }

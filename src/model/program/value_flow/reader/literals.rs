@@ -14,8 +14,8 @@ impl Reader<'_> {
         match expr.as_call()? {
             (Function::JsonPart | Function::JsonText, [_, key]) => Some(vec![self.json_field(key)?]),
             (Function::JsonObject, arguments) => {
-                for pair in arguments.chunks_exact(2) {
-                    self.assign(self.json_field(&pair[0])?, &pair[1]);
+                for [key, value] in arguments.as_chunks().0 {
+                    self.assign(self.json_field(key)?, value);
                 }
                 Some(Vec::new())
             }
