@@ -5,11 +5,6 @@ import { pathToFileURL } from 'node:url';
 
 const load = (file) => import(pathToFileURL(join(resolve(process.argv[2]), 'node_modules', file)));
 
-// Without a browser there is nothing to purify. The parser does not need it.
-const { default: purify } = await load('dompurify/dist/purify.es.mjs');
-purify.addHook ??= () => {};
-purify.sanitize ??= (text) => text;
-
 const { default: mermaid } = await load('mermaid/dist/mermaid.core.mjs');
 let wrong = 0;
 for (const [name, text] of JSON.parse(readFileSync(0, 'utf8'))) {
