@@ -132,7 +132,7 @@ trial-cure = { $rule ->
     [lock-after-crash] Nimm eine Session: Schreibe `grouped` in die Zeile der Queue, und gib den Nachrichten einen `key`.
     [lock-in-cut] Warte auf die Sperre, mit `for update` ohne `skip locked`, oder schreibe `fail`, wenn die Zeile gesperrt ist.
     [batch] Schreibe `on conflict do nothing`, oder sende die fehlgeschlagenen Einträge einzeln noch einmal.
-    [claim] Prüfe in der Transaktion, die das Ergebnis schreibt, ob die Arbeit noch offen ist: Markiere die Zeile mit `n = update … where … and status <> 'done'`, und schreibe unter `if n = 0` die Zeilen `rollback` und `done`. Ein Aufruf braucht einen Idempotenzschlüssel.
+    [claim] Prüfe in der Transaktion, die das Ergebnis schreibt, ob die Arbeit noch offen ist: Markiere ihre Zeile nur dann, etwa mit `n = update … where … and status <> 'done'` und deiner eigenen Spalte. Schreibe unter `if n = 0` die Zeilen `rollback` und `done`. Ist die Arbeit ein Aufruf, gib ihm einen Idempotenzschlüssel.
     [version] Gib jeder Nachricht eine Version, speichere sie in der Zeile, und schreibe nur eine neuere: `… where version < :m.version`.
     [single-delivery] Dieses Produkt stellt von selbst keine Nachricht erneut zu. Nimm eines, das es tut, oder schreibe `lease 30s` in die Zeile der Queue, wenn dein Code offene Nachrichten wie mit XAUTOCLAIM übernimmt.
     [mysql-duplicate-key] Beginne den Block `on duplicate` mit `rollback`.

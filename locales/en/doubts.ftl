@@ -167,7 +167,7 @@ trial-cure = { $rule ->
     [lock-after-crash] Use a session: write `grouped` in the line of the queue, and give the messages a `key`.
     [lock-in-cut] Wait for the lock, with `for update` and without `skip locked`, or `fail` if the row is locked.
     [batch] Write `on conflict do nothing`, or send the failed entries again, one by one.
-    [claim] Check the claim in the transaction that writes the result: mark the row with `n = update … where … and status <> 'done'`, and below `if n = 0` write `rollback` and `done`. A call needs an idempotency key.
+    [claim] Check the claim in the transaction that writes the result: mark the row of the work only if it is still open, as in `n = update … where … and status <> 'done'` with your own column. Below `if n = 0` write `rollback` and `done`. If the work is a call, give it an idempotency key.
     [version] Give each message a version, store it in the row, and write only a newer one: `… where version < :m.version`.
     [single-delivery] This product hands no message out again by itself. Use one that does, or, if your code claims pending messages as XAUTOCLAIM does, write `lease 30s` in the line of the queue.
     [mysql-duplicate-key] Begin the `on duplicate` block with `rollback`.

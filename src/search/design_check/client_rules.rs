@@ -12,6 +12,9 @@ use crate::model::program::{
     BrokerSchema, FaultKind, PromiseKind, QueueSchema, Relation, Request, Scenario, TriggerKind,
 };
 
+/// The assumption that an outage can give a design; a key of the same message as the names of the rules.
+pub(super) const DEAD_LETTERS: &str = "dead-letters";
+
 pub(super) struct ClientRule {
     /// Key of the message `assumes-client`.
     pub name: &'static str,

@@ -1,6 +1,7 @@
 //! The part of a check that looks for doubts, once the design has kept its promises at every crash point.
 
 use super::DesignCheck;
+use super::client_rules::DEAD_LETTERS;
 use super::probe::Probe;
 use super::probe_plan;
 use super::trials::{Trial, TrialSource};
@@ -18,9 +19,6 @@ use crate::search::doubt::{Case, Doubt, Harm};
 use crate::search::invalid_json::InvalidJson;
 use crate::search::{RunFaults, events_with_fault, kept_in_sweeps, misleading_spellings};
 use std::rc::Rc;
-
-/// Key of the message `assumes-client`.
-const DEAD_LETTERS: &str = "dead-letters";
 
 /// The search for doubts, so far.
 pub(super) struct Doubting {

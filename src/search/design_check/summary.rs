@@ -1,5 +1,6 @@
 //! The one result of a design. Card, switches, comparison, offers, lessons, comment, picture, import, commands and library only word it.
 
+use super::client_rules::DEAD_LETTERS;
 use super::product_rules::MYSQL_RULES;
 use super::{Assumption, CheckState, ClientRule, CrashOutcomes, DesignCheck};
 use crate::base::texts::{self, Language};
@@ -62,6 +63,10 @@ impl DesignCheck {
         let mut client_rules = self.client_rules.clone();
         if verdict.is_healthy() {
             client_rules.retain(|rule| MYSQL_RULES.iter().all(|tried| tried.name != *rule));
+        }
+        // That sentence says that the design holds.
+        if !with_trials(verdict, &doubts).is_healthy() {
+            client_rules.retain(|rule| *rule != DEAD_LETTERS);
         }
         DesignResult {
             verdict: with_trials(verdict, &doubts),

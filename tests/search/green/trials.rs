@@ -109,6 +109,17 @@ fn an_outage_into_a_dead_letter_queue_is_an_assumption() {
 }
 
 #[test]
+fn a_design_that_fails_is_not_said_to_hold_with_its_dead_letters() {
+    let text = replaced(
+        &text("doubts/slow-check-then-insert"),
+        "like rabbitmq",
+        "like servicebus",
+    );
+    let (status, out) = command(&["check"], &text);
+    assert!(status == 1 && !out.contains("Holds only if"), "{out}");
+}
+
+#[test]
 fn a_consumer_that_stalls_beyond_its_lease_writes_an_old_state() {
     let grouped = super::streams(&["repair", "--text=1"], &text("offers/group-by-key")).1;
     assert_fails(&grouped, &["stalls for 360 s", "Give each message a version"]);

@@ -24,11 +24,19 @@ pub struct Written {
     pub program: Rc<Program>,
 }
 
+/// Without a product a full queue refuses, which the harness would set on the server. For `drops oldest` it sets nothing.
+fn with_default_overflow(line: &str) -> String {
+    match line.trim_start().starts_with("queue ") && !line.contains(" overflow ") {
+        true => line.replacen(" capacity ", " overflow drops oldest capacity ", 1),
+        false => line.to_owned(),
+    }
+}
+
 impl Written {
     /// None if the text is invalid, with or without its products.
     pub fn of(text: &str) -> Option<Written> {
         let brokers = language::parse(text).ok()?.program.brokers.clone();
-        let mut text = text.to_string();
+        let mut text = String::from_iter(text.split_inclusive('\n').map(with_default_overflow));
         for broker in &brokers {
             text = set_product(&text, &broker.name, None)?;
         }
