@@ -164,16 +164,15 @@ fn a_shared_inbox_gets_its_consumer_in_the_check_too() {
 
 #[test]
 fn an_inbox_that_commits_early_gets_one_transaction_around_all_its_work() {
-    // The report has a second flaw: an outage uses up the attempts of its web hook.
-    for (name, offer) in [
-        ("early-inbox", "repair one-transaction"),
-        (
-            "../public-reports/unfinished-marker-answers-500",
-            "step one-transaction",
-        ),
-    ] {
-        let all = offers(&text(name));
-        assert_eq!(Vec::from_iter(all.iter().map(named)), [offer], "{name}");
+    // With the report's own lease, an outage uses up the attempts. That is a second flaw.
+    let report = text("../public-reports/unfinished-marker-answers-500");
+    for design in [text("early-inbox"), replaced(&report, "lease 30s", "lease 2min")] {
+        let all = offers(&design);
+        assert_eq!(
+            Vec::from_iter(all.iter().map(named)),
+            ["repair one-transaction"],
+            "{design}"
+        );
         assert!(all[0].text.contains("\n    commit\n    ack "), "{}", all[0].text);
     }
 }
