@@ -50,6 +50,7 @@ repair-rule = { $rule ->
     [keep-dead-letters] Dead Letters aufbewahren
     [state-prefetch] Prefetch begrenzen
     [refuse-when-full] ablehnen, wenn voll
+    [message-group] Key für jede Nachricht
     [no-retries] keine Wiederholungen des Clients
    *[other] Outbox
 }
@@ -101,6 +102,7 @@ edit-clause = { $edit ->
     [keep-dead-letters] eine Nachricht, deren Versuche verbraucht sind, kommt in eine Dead-Letter-Queue
     [state-prefetch] { $who } holt die Nachrichten einzeln ab und nicht alle wartenden auf einmal
     [refuse-when-full] eine volle Queue lehnt eine neue Nachricht ab und verwirft nicht mehr ihre älteste
+    [message-group] jede Nachricht bekommt den `key`, den ihr Broker verlangt
     [no-retries] die Client-Bibliothek wiederholt eine Anfrage ohne Antwort nicht mehr
    *[other] { $who } speichert den Auftrag mit seinen Daten in einer Transaktion, und ein Relay sendet ihn aus der Outbox
 }

@@ -51,6 +51,7 @@ repair-rule = { $rule ->
     [keep-dead-letters] keep dead letters
     [state-prefetch] limit the prefetch
     [refuse-when-full] refuse when full
+    [message-group] a key for each message
     [no-retries] no retries of the client
    *[other] outbox
 }
@@ -104,6 +105,7 @@ edit-clause = { $edit ->
     [keep-dead-letters] a message that has used up its attempts moves to a dead-letter queue
     [state-prefetch] { $who } fetches one message at a time, and not all that wait
     [refuse-when-full] a full queue refuses a new message, and no longer drops its oldest one
+    [message-group] each message gets the `key` that its broker asks for
     [no-retries] the client library no longer repeats a request that got no answer
    *[other] { $who } saves its request in an outbox, in one transaction with its data, and a relay sends it
 }

@@ -62,6 +62,8 @@ pub(super) enum Case {
         broker: Name,
         /// The words that state its rules.
         rules: String,
+        /// False if it hands no message out a second time.
+        redelivers: bool,
     },
     /// With the title of the product whose default it is.
     Prefetch(&'static str),
@@ -266,9 +268,7 @@ impl Case {
         };
         match (self, breach) {
             (Case::Rule(rule), _) => Some(rule),
-            (Case::Product { rules, .. }, _) if rules.starts_with("attempts 1 ") || rules == "at most once" => {
-                Some("single-delivery")
-            }
+            (Case::Product { redelivers: false, .. }, _) => Some("single-delivery"),
             (Case::LongPause | Case::MessageOrder, Some((_, PromiseKind::Agree { .. })))
             | (Case::LongPause, Some((FindingKind::OutOfOrder, _)))
             | (Case::MessageOrder, Some((FindingKind::WrongValue, _))) => Some("version"),
@@ -302,7 +302,7 @@ impl Case {
             Case::MessageOrder => texts::doubt_if_message_order(language).to_owned(),
             Case::Partitions(queue) => texts::doubt_if_partitions(language, queue),
             Case::PartitionOrder(queue) => texts::doubt_if_partition_order(language, queue),
-            Case::Product { broker, rules } => texts::doubt_if_product(language, broker, rules),
+            Case::Product { broker, rules, .. } => texts::doubt_if_product(language, broker, rules),
             Case::Prefetch(product) => texts::doubt_if_prefetch(language, product),
             Case::Rule(rule) => texts::doubt_if_rule(language, rule).to_string(),
             Case::WithoutFaults => texts::doubt_if_without_faults(language).to_owned(),

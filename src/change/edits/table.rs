@@ -43,7 +43,7 @@ const MISSING: &[FindingKind] = &[Lost, Stuck, WrongValue];
 const GIVEN_UP: &[FindingKind] = &[Lost, Stuck, DeadLettered];
 
 /// Edits that an offer can name, in its order.
-pub static EDITS: [Edit; 48] = [
+pub static EDITS: [Edit; 49] = [
     Edit::new("outbox", switched::outbox)
         .against(&[Phantom, Lost, Stuck, WrongValue])
         .with_traits(&[AddsRelay, MayRepeat])
@@ -190,6 +190,7 @@ pub static EDITS: [Edit; 48] = [
     Edit::new("no-retries", clients::no_retries)
         .against(&[Duplicate])
         .with_traits(&[Blunt]),
+    Edit::new("message-group", messages::message_group).against(&[Lost, Stuck, Blocked]),
 ];
 
 /// `None` for the name of a choice or of a changed number.

@@ -1,5 +1,6 @@
 //! Questions about a compiled program: its parties, processes, steps and relations, by number and by name.
 
+use super::product::Product;
 use super::{
     Destination, Exhausted, Instruction, ProcessName, Program, Relation, Request, Service, StepName, TransactionAction,
     TriggerKind,
@@ -135,6 +136,11 @@ impl Program {
         let mut requests = service.requests();
         let request = requests.find(|(step, _, _)| service.steps.get(usize::from(*step)) == Some(&name.step));
         self.party_of(request?.2)
+    }
+
+    /// The product of a queue's broker.
+    pub(crate) fn product_of(&self, queue: u16) -> Option<&'static Product> {
+        self.brokers[usize::from(self.queues[usize::from(queue)].broker)].product
     }
 
     /// The database, broker or outside party of a request, as far as the text alone says it.

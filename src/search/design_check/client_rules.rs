@@ -147,9 +147,11 @@ fn receives(design: &Scenario, product: &str, is_it: impl Fn(&QueueSchema) -> bo
         let TriggerKind::Receive { queue, .. } = kind else {
             return false;
         };
-        let queue = &design.program.queues[usize::from(*queue)];
-        let own = design.program.brokers[usize::from(queue.broker)].product;
-        own.map_or("", |own| own.name).starts_with(product) && is_it(queue)
+        let is_of_product = design
+            .program
+            .product_of(*queue)
+            .is_some_and(|found| found.name.starts_with(product));
+        is_of_product && is_it(&design.program.queues[usize::from(*queue)])
     })
 }
 

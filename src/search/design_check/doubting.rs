@@ -133,7 +133,7 @@ impl DesignCheck {
             let unused = verdict::unused_promises(&self.subject.scenario, &end.world);
             doubting.unused.retain(|line| unused.contains(line));
         }
-        if end.needs_dead_letters && !self.client_rules.contains(&DEAD_LETTERS) {
+        if probe.needs_dead_letters(&end) && !self.client_rules.contains(&DEAD_LETTERS) {
             self.client_rules.push(DEAD_LETTERS);
         }
         let found = match end.world.is_endless() {

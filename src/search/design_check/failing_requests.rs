@@ -2,7 +2,6 @@
 
 use super::probe::{Probe, ProbeStandard, ProbedText};
 use super::slow_step::shortest_timeout;
-use super::trials::promises_order;
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::Trace;
@@ -61,29 +60,33 @@ pub(super) fn failing_requests(subject: &Rc<ProbedText>) -> Vec<Probe> {
     let outages = requests.iter().filter_map(|request| outage(subject, request));
     let faults = lost_replies.chain(lost_requests).chain(refusals).chain(outages);
     let mut probes = probes(subject, faults.chain(lost_async_publishes(subject)));
-    probes.iter_mut().for_each(excuse_late_input);
+
+    let retried = retried_inputs(subject);
+    for probe in &mut probes {
+        if let Fault::LoseReply(visit) | Fault::LoseRequest(visit) = &probe.fault
+            && retried.contains(&visit.first)
+        {
+            let swap = Fault::Delay(visit.clone(), shortest_timeout(subject));
+            probe.standard = ProbeStandard::RetriedInput { swap };
+        }
+    }
     probes
 }
 
-/// A client that repeats the publish of an input can pass the next input. A promise of order that the same input breaks by merely
-/// coming so late says nothing about the design.
-fn excuse_late_input(probe: &mut Probe) {
-    let (Fault::LoseReply(visit) | Fault::LoseRequest(visit)) = &probe.fault else {
-        return;
+/// The publishes of inputs that their client repeats by itself.
+fn retried_inputs(subject: &ProbedText) -> Vec<StepName> {
+    let program = &subject.scenario.program;
+    let retried = |(block, step): (TriggerBlock, EventId)| {
+        let request = subject.trace().request(step)?;
+        let (TriggerKind::At { .. }, Request::Publish { .. }, Party::Broker(broker)) =
+            (block.kind(program), request, program.party_of(request)?)
+        else {
+            return None;
+        };
+        let retries = program.settings.client(block.service, broker).retries;
+        retries.and(subject.step_name(step))
     };
-    let (subject, program) = (&probe.subject, &probe.subject.scenario.program);
-    if !promises_order(&subject.scenario) || program.brokers.iter().all(|broker| broker.product.is_none()) {
-        return;
-    }
-    let publishes_input = |(block, step): (TriggerBlock, EventId)| {
-        matches!(block.kind(program), TriggerKind::At { .. })
-            && matches!(subject.trace().request(step), Some(Request::Publish { .. }))
-            && subject.step_name(step).as_ref() == Some(&visit.first)
-    };
-    if subject.first_visits().into_iter().any(publishes_input) {
-        let swap = Fault::Delay(visit.clone(), shortest_timeout(subject));
-        probe.standard = ProbeStandard::PromisesOfEitherOrder { swap };
-    }
+    subject.first_visits().into_iter().filter_map(retried).collect()
 }
 
 /// The program has gone on when such a publish is lost, so it is no step of a pass.

@@ -86,11 +86,12 @@ fn shared_lease(program: &Program, block: TriggerBlock) -> Option<Millis> {
     let receivers = TriggerBlock::all(program).filter(|other| queue_of(*other) == Some(queue));
     let processes: u32 = receivers.map(|other| u32::from(other.service(program).instances)).sum();
 
-    let schema = &program.queues[usize::from(queue)];
-    let product = program.brokers[usize::from(schema.broker)].product;
     // A broker closes a silent connection within three heartbeats.
-    let silence = product.and_then(|product| product.heartbeat).map(|beat| 3 * beat);
-    let rules = &schema.rules;
+    let silence = program
+        .product_of(queue)
+        .and_then(|product| product.heartbeat)
+        .map(|beat| 3 * beat);
+    let rules = &program.queues[usize::from(queue)].rules;
     let leases = [rules.lease, rules.session, rules.ack_timeout, silence];
     leases
         .into_iter()

@@ -1,7 +1,7 @@
 //! One run of a design that holds, with a fault that needs no crash: a slow step, a second copy or a request that fails.
 
 use super::product_rules::ProductRule;
-use super::trials::limits_only_effects;
+use super::trials::{is_about_order, limits_only_effects};
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::{Ended, EventKind};
@@ -52,6 +52,11 @@ pub(super) enum ProbeStandard {
     PromisesOfEitherOrder {
         swap: Fault,
     },
+    /// The promises, after a client has repeated an input, which can then pass the next input. A promise of order does not count
+    /// if `swap`, the same input merely being so late, breaks it too.
+    RetriedInput {
+        swap: Fault,
+    },
     /// The promises, after an outage that uses up the attempts of a message in this queue.
     Outage {
         queue: u16,
@@ -75,8 +80,8 @@ pub(super) struct ProbedEnd {
     breach: Option<Finding>,
     /// A lasting breach of an `at most N` whose entries can also go away, as with a `where`.
     excess: Option<Finding>,
-    /// A promise holds only if somebody brings a dead letter back.
-    pub needs_dead_letters: bool,
+    /// A finding was left out by the standard of the probe.
+    has_excuse: bool,
 }
 
 impl ProbedText {
@@ -151,7 +156,12 @@ impl ProbedText {
     }
 
     /// `None` if the fault does not strike, or a limit has ended a run that might go on to something new.
-    fn end_with(&self, fault: &Fault, tolerated: &[FindingKind], has_dead_letters: bool) -> Option<ProbedEnd> {
+    fn end_with(
+        &self,
+        fault: &Fault,
+        tolerated: &[FindingKind],
+        is_excused: &dyn Fn(&Finding) -> bool,
+    ) -> Option<ProbedEnd> {
         let faults = self.faults_with(fault);
         let (world, ended) = end_of(&self.scenario.program, &faults, self.events_max());
         if ended == Ended::Bound && !world.is_endless() || world.strikes().last() != Some(true) {
@@ -173,12 +183,8 @@ impl ProbedText {
         );
 
         let may_be_backlog = !limits_only_effects(&self.scenario);
-        let (mut findings, mut needs_dead_letters) = (conclusion.findings, false);
-        findings.retain(|finding| {
-            let waits = has_dead_letters && MISSING_EFFECT.contains(&finding.kind);
-            needs_dead_letters |= waits;
-            !waits && !(self.is_lengthened && finding.kind == FindingKind::Growth)
-        });
+        let (excused, mut findings): (Vec<_>, Vec<_>) = conclusion.findings.into_iter().partition(is_excused);
+        findings.retain(|finding| !self.is_lengthened || finding.kind != FindingKind::Growth);
         let (excesses, breaches): (Vec<_>, Vec<_>) = findings
             .into_iter()
             .partition(|finding| may_be_backlog && finding.kind == FindingKind::Growth);
@@ -187,7 +193,7 @@ impl ProbedText {
             excess: excesses
                 .into_iter()
                 .find(|excess| ended == Ended::Rest || self.stays_unchanged(&world, excess.subject.relation)),
-            needs_dead_letters,
+            has_excuse: !excused.is_empty(),
             world,
         })
     }
@@ -210,14 +216,27 @@ impl ProbedText {
 impl Probe {
     /// `None` if the fault does not strike, or a limit has ended a run that might go on to something new.
     pub fn run(&self, tolerated: &[FindingKind]) -> Option<ProbedEnd> {
-        let has_dead_letters = matches!(
-            self.standard,
-            ProbeStandard::Outage {
-                keeps_messages: true,
-                ..
+        let is_excused = |finding: &Finding| self.excuses(finding, tolerated);
+        self.subject.end_with(&self.fault, tolerated, &is_excused)
+    }
+
+    fn excuses(&self, finding: &Finding, tolerated: &[FindingKind]) -> bool {
+        match &self.standard {
+            ProbeStandard::Outage { keeps_messages, .. } => *keeps_messages && MISSING_EFFECT.contains(&finding.kind),
+            ProbeStandard::RetriedInput { swap }
+                if is_about_order(&self.subject.scenario.promises[finding.promise]) =>
+            {
+                let is_of_other_promise = |other: &Finding| other.promise != finding.promise;
+                let swapped = self.subject.end_with(swap, tolerated, &is_of_other_promise);
+                swapped.is_some_and(|end| end.breach.is_some())
             }
-        );
-        self.subject.end_with(&self.fault, tolerated, has_dead_letters)
+            _ => false,
+        }
+    }
+
+    /// True if a promise holds at this end only if somebody brings a dead letter back.
+    pub fn needs_dead_letters(&self, end: &ProbedEnd) -> bool {
+        end.has_excuse && matches!(self.standard, ProbeStandard::Outage { .. })
     }
 
     /// The same race with the rule of a product. Only the promises count.
@@ -272,7 +291,7 @@ impl Probe {
         if let ProbeStandard::EitherOrder { swap, is_input: true } | ProbeStandard::PromisesOfEitherOrder { swap } =
             &self.standard
         {
-            let swapped = subject.end_with(swap, tolerated, false)?;
+            let swapped = subject.end_with(swap, tolerated, &|_| false)?;
             if swapped.breach.is_some() || swapped.world.is_endless() {
                 return None;
             }
@@ -293,9 +312,10 @@ impl Probe {
 
     fn differences(&self) -> Vec<Difference> {
         match &self.standard {
-            ProbeStandard::Promises | ProbeStandard::PromisesOfEitherOrder { .. } | ProbeStandard::Outage { .. } => {
-                Vec::new()
-            }
+            ProbeStandard::Promises
+            | ProbeStandard::PromisesOfEitherOrder { .. }
+            | ProbeStandard::RetriedInput { .. }
+            | ProbeStandard::Outage { .. } => Vec::new(),
             ProbeStandard::UsualEnd => self.subject.comparison.differences(&self.fault),
             ProbeStandard::EitherOrder { swap, .. } => self.subject.comparison.differences_from_both(&self.fault, swap),
         }

@@ -21,17 +21,21 @@ pub(super) struct ProductRule {
     /// The line for which it can matter.
     line: fn(&TrialSource<'_>) -> Option<u32>,
     pub change: ChangeRule,
+    /// It is tried with the default `prefetch` of the product.
+    needs_prefetch: bool,
 }
 
 /// These are also tried in races.
 pub(super) static MYSQL_RULES: [ProductRule; 2] = [
     ProductRule {
         name: "mysql-duplicate-key",
+        needs_prefetch: false,
         line: |source| mysql_line(source.outline.text, &source.scenario.program, "mysql-duplicate-key"),
         change: |program, text| set_mysql_rule(program, text, MySqlRule::DuplicateKey),
     },
     ProductRule {
         name: "mysql-repeatable-read",
+        needs_prefetch: false,
         line: |source| mysql_line(source.outline.text, &source.scenario.program, "mysql-repeatable-read"),
         change: |program, text| set_mysql_rule(program, text, MySqlRule::RepeatableRead),
     },
@@ -40,6 +44,7 @@ pub(super) static MYSQL_RULES: [ProductRule; 2] = [
 static RULES: [ProductRule; 6] = [
     ProductRule {
         name: "prefetched",
+        needs_prefetch: true,
         line: |source| {
             // A crash ends the process together with its connection.
             source.trace.faults().first()?;
@@ -55,6 +60,7 @@ static RULES: [ProductRule; 6] = [
     },
     ProductRule {
         name: "open-messages",
+        needs_prefetch: false,
         line: |source| {
             let program = &source.scenario.program;
             let can_skip = |block: TriggerBlock| {
@@ -73,11 +79,13 @@ static RULES: [ProductRule; 6] = [
     },
     ProductRule {
         name: "abandon",
+        needs_prefetch: false,
         line: |source| Some(receivers(source, "servicebus").next()?.line.line),
         change: |program, _| set_rule(program, OtherRule::Abandons),
     },
     ProductRule {
         name: "lock-after-crash",
+        needs_prefetch: false,
         line: |source| Some(receivers(source, "servicebus").next()?.line.line),
         change: |program, _| {
             let queues = &mut Rc::make_mut(&mut program.settings).queues;
@@ -86,6 +94,7 @@ static RULES: [ProductRule; 6] = [
     },
     ProductRule {
         name: "lock-in-cut",
+        needs_prefetch: false,
         line: |source| {
             let databases = &source.scenario.program.databases;
             let cuts_database = |fault: &Fault| matches!(fault, Fault::Cut(one, other, ..) if databases.iter().any(|own| [one, other].contains(&&own.name)));
@@ -96,6 +105,7 @@ static RULES: [ProductRule; 6] = [
     },
     ProductRule {
         name: "batch",
+        needs_prefetch: false,
         line: |source| {
             let mut services = source.scenario.program.services.iter();
             services.find_map(|service| {
@@ -117,15 +127,12 @@ fn set_mysql_rule(program: &mut Program, text: &str, rule: MySqlRule) {
     }
 }
 
-/// The rules that no text can state, each with the default `prefetch`.
+/// The rules that no text can state.
 pub(super) fn other_rules(source: &TrialSource<'_>) -> Vec<Trial> {
     let trial = |rule: &ProductRule| {
         let line = (rule.line)(source)?;
-        let text = match rule.name {
-            "prefetched" => with_default_prefetch(source).map(|(text, ..)| text),
-            _ => None,
-        };
-        let text = text.unwrap_or_else(|| source.outline.text.to_owned());
+        let prefetching = rule.needs_prefetch.then(|| with_default_prefetch(source)).flatten();
+        let text = prefetching.map_or_else(|| source.outline.text.to_owned(), |(text, ..)| text);
         Some(Trial {
             rule: Some(rule.change),
             compares: false,
@@ -187,7 +194,7 @@ fn receivers<'s>(source: &'s TrialSource<'_>, family: &'s str) -> impl Iterator<
         let TriggerKind::Receive { queue, prefetch, .. } = *block.kind(program) else {
             return None;
         };
-        let product = program.brokers[usize::from(program.queues[usize::from(queue)].broker)].product;
+        let product = program.product_of(queue);
         Some(Receiver {
             block,
             product: product.filter(|product| product.name.starts_with(family))?,
@@ -227,9 +234,13 @@ fn like_simulated(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Case,
     let case = Case::Product {
         broker: broker.name().into(),
         rules: format!("like {product}"),
+        redelivers: true,
     };
     Some((case, text))
 }
+
+/// The rules with which a queue hands no message out again.
+const SINGLE_DELIVERY: [&str; 2] = ["attempts 1 ", "at most once"];
 
 /// A product that is not simulated gets the rules of its advice, where the text states no others.
 fn like_other(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Case, String)> {
@@ -245,9 +256,11 @@ fn like_other(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Case, Str
         let open = Vec::from_iter(clauses.iter().map(String::as_str).filter(is_open));
         additions.extend((!open.is_empty()).then(|| (line, open.join(" "))));
     }
+    let (_, rules) = additions.first()?;
     let case = Case::Product {
         broker: broker.name().into(),
-        rules: additions.first()?.1.clone(),
+        rules: rules.clone(),
+        redelivers: !SINGLE_DELIVERY.iter().any(|clause| rules.starts_with(clause)),
     };
     let splices = additions.iter();
     let splices = splices.map(|(line, rules)| source.outline.appended(&line.words, &format!(" {rules}")));

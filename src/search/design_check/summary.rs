@@ -64,12 +64,13 @@ impl DesignCheck {
         if verdict.is_healthy() {
             client_rules.retain(|rule| MYSQL_RULES.iter().all(|tried| tried.name != *rule));
         }
+        let verdict_with_trials = with_trials(verdict, &doubts);
         // That sentence says that the design holds.
-        if !with_trials(verdict, &doubts).is_healthy() {
+        if !verdict_with_trials.is_healthy() {
             client_rules.retain(|rule| *rule != DEAD_LETTERS);
         }
         DesignResult {
-            verdict: with_trials(verdict, &doubts),
+            verdict: verdict_with_trials,
             verdict_of_crashes: verdict,
             harm: self.harm(),
             outcomes: self.outcomes(),

@@ -148,10 +148,13 @@ impl Trial {
     }
 }
 
-/// The last entry decides what a copy agrees with, so that promise is about order too.
 pub(super) fn promises_order(scenario: &Scenario) -> bool {
-    let mut promises = scenario.promises.iter();
-    promises.any(|promise| matches!(promise.kind, PromiseKind::InOrder { .. } | PromiseKind::Agree { .. }))
+    scenario.promises.iter().any(is_about_order)
+}
+
+/// The last entry decides what a copy agrees with, so that promise is about order too.
+pub(super) fn is_about_order(promise: &Promise) -> bool {
+    matches!(promise.kind, PromiseKind::InOrder { .. } | PromiseKind::Agree { .. })
 }
 
 /// True if there is an `at most N`, and each counts entries that never go away. A backlog cannot break such a promise.

@@ -162,12 +162,6 @@ fn repaired_systems_end_green_with_each_broker_that_stores_messages() {
             .expect("a broker");
         for product in PRODUCTS {
             let text = crashpoint::language::edit::set_product(&plain, broker, Some(product)).expect("a broker");
-            // A FIFO queue refuses a message without a group.
-            let keyed = |line: &str| match line.trim_start().starts_with("publish ") && product == "sqs-fifo" {
-                true => line.replacen(')', ", key = 'orders')", 1),
-                false => line.to_owned(),
-            };
-            let text = String::from_iter(text.split_inclusive('\n').map(keyed));
             update(&mut model, Command::Edit(text.into()));
             update(&mut model, Command::EditDone);
             match repaired(&mut model, offers_max) {

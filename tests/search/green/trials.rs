@@ -126,6 +126,21 @@ fn a_consumer_that_stalls_beyond_its_lease_writes_an_old_state() {
 }
 
 #[test]
+fn a_repeated_input_excuses_only_a_promise_of_order() {
+    let guarded = text("doubts/sound-version-guard");
+    assert_holds(&guarded);
+    let logged = [
+        ("broker aws", "outside audit (id int)\nbroker aws"),
+        ("    ack m", "    ack m\n    call audit (id = m.id)"),
+    ];
+    let logged = logged
+        .iter()
+        .fold(guarded, |text, (old, new)| replaced(&text, old, new));
+    let promise = "promise at most one audit for each aws.changes matching effect.id = cause.id\n";
+    assert_fails(&(logged + promise), &["duplicate if Crm gets no reply"]);
+}
+
+#[test]
 fn a_name_alone_changes_no_run_but_its_product_is_tried() {
     let text = text("trials/named-redis");
     assert!(crate::support::kinds(&text).is_empty());

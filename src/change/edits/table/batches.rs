@@ -67,8 +67,7 @@ pub fn state_prefetch(editable: &Editable<'_>) -> Vec<String> {
         let TriggerKind::Receive { queue, .. } = editable.facts_of(trigger)?.kind else {
             return None;
         };
-        let broker = &program.brokers[usize::from(program.queues[usize::from(*queue)].broker)];
-        broker.product?.client().prefetch?;
+        program.product_of(*queue)?.client().prefetch?;
         let is_open = !["prefetch", "batch", "parallel"]
             .iter()
             .any(|word| trigger.words[2..].has(word));

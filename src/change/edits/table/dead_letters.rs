@@ -18,7 +18,7 @@ use crate::language::outline::{Block, Body, Splice};
 use crate::model::program::part::Part;
 use crate::model::program::product::Clause;
 use crate::model::program::{
-    EffectCount, Exhausted, FaultKind, PromiseKind, QueueSchema, Relation, Request, TriggerKind,
+    EffectCount, Exhausted, FaultKind, Promise, PromiseKind, QueueSchema, Relation, Request, TriggerKind,
 };
 use std::cell::LazyCell;
 
@@ -44,16 +44,7 @@ pub fn keep_dead_letters(editable: &Editable<'_>) -> Vec<String> {
 
 /// The same for the queue of one receiver, if its promises ask for an effect.
 pub fn in_handler(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
-    let mut promises = editable.scenario.promises.iter();
-    let is_owed = promises.any(|own| {
-        !matches!(
-            own.kind,
-            PromiseKind::Each {
-                count: EffectCount::AtMostOne,
-                ..
-            }
-        )
-    });
+    let is_owed = editable.scenario.promises.iter().any(asks_for_effect);
     let Some(&TriggerKind::Receive { queue, .. }) = editable.facts_of(trigger).map(|block| block.kind) else {
         return Vec::new();
     };
@@ -61,6 +52,13 @@ pub fn in_handler(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     let line = editable.declaration(Part::Queue(queue));
     let line = line.filter(|_| is_owed && loses_exhausted(editable, schema));
     Vec::from_iter(line.map(|line| editable.spliced(with_dead_letters(editable, line, schema, ""))))
+}
+
+fn asks_for_effect(promise: &Promise) -> bool {
+    match promise.kind {
+        PromiseKind::Each { count, .. } => count != EffectCount::AtMostOne,
+        _ => true,
+    }
 }
 
 /// A dead-letter queue gets none of its own, and a queue that nobody reads needs none.

@@ -6,6 +6,7 @@ use crate::change::edits::reading::requests::publishes;
 use crate::change::edits::reading::words::{action, does, name, resolved};
 use crate::change::edits::writing::work_ids::{id_of_request, is_alone};
 use crate::language::outline::{Block, Body, Splice, Word, Words};
+use crate::model::program::product::Clause;
 use crate::model::program::value_flow::WorkIds;
 use crate::model::program::{CAUSE, OWN, Promise, PromiseKind, Relation};
 
@@ -40,6 +41,29 @@ pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
         variants.into_iter().flatten().map(with_group)
     });
     editable.texts(grouped.filter(|splices| !splices.is_empty()))
+}
+
+/// Each message that its product refuses without a `key` gets one: the field by which a promise orders it, or else an id.
+pub fn message_group(editable: &Editable<'_>) -> Vec<String> {
+    let scenario = editable.scenario;
+    let ordered_by = scenario.promises.iter().find_map(ordering_key);
+    let is_refused = |line: &&Block<'_>| {
+        let mut notes = scenario.notes.iter();
+        notes.any(|note| note.clause == Clause::PublishWithoutKey && note.line == line.line)
+    };
+    let keyed = |line: &Block<'_>| {
+        let fields = action(line).inside()?;
+        let items = fields.items();
+        let ids = items
+            .iter()
+            .map(|item| item[0].text)
+            .filter(|name| name.ends_with("_id"));
+        let mut names = ordered_by.into_iter().chain(ids).chain(["id"]);
+        let value = editable.code(names.find_map(|name| field(fields, name))?);
+        Some(editable.appended(fields, &format!(", key = {value}")))
+    };
+    let splices = Vec::from_iter(editable.service_blocks().filter(is_refused).filter_map(keyed));
+    editable.texts((!splices.is_empty()).then_some(splices))
 }
 
 /// The field of a message that an insert writes into a column of this name.

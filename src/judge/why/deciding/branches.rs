@@ -194,7 +194,9 @@ impl<'a> TraceQuery<'a> {
         let instances = (0..).map_while(|instance| Some((instance, self.program.process(instance)?.0)));
         let mut others = instances.filter(|(instance, own)| *own == service && *instance != who);
         let (other, value) = others.find_map(|(instance, _)| Some((instance, awaited(instance)?)))?;
-        awaited(who).is_none().then_some(())?;
+        if awaited(who).is_some() {
+            return None;
+        }
         say!(self, [delivery] =>
             why_other_instance_waited(variable(who, slot), who(other), place(Relation::Queue(queue)), value(value), who(who)))
     }

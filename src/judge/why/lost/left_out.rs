@@ -86,7 +86,9 @@ impl<'s> LostItem<'_, 's> {
     /// No pass has read the item, but a write made the last pass that could have made its effect leave that out.
     pub fn left_out_unread(&self) -> Option<Reason> {
         let trace = self.trace;
-        self.journey.passes.is_empty().then_some(())?;
+        if !self.journey.passes.is_empty() {
+            return None;
+        }
         let mut passes = trace.history.passes.iter().rev();
         let (branch, wanted) = passes.find_map(|pass| self.branch_without_effect(pass))?;
         let skip = trace.skip(branch, wanted, &self.journey.entries)?;
