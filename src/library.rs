@@ -130,12 +130,10 @@ impl Simulation {
         });
         let unsupported = self.scenario.notes.iter();
         let unsupported = unsupported.map(|note| format!("line {}: {}", note.line, describe::note(note, LANGUAGE)));
-        let unlogged = describe::unlogged_tables(&self.scenario, LANGUAGE).into_iter();
         let skipped = describe::skipped_parts(&self.scenario, 0, LANGUAGE).into_iter();
         draft
             .chain(unsupported)
             .chain(skipped.map(|(_, sentence)| sentence))
-            .chain(unlogged.map(|(_, sentence)| sentence))
             .collect()
     }
 

@@ -63,8 +63,6 @@ spelling-list-is-null = `{ $name }` in Zeile { $line } ist eine Liste und auch l
 spelling-null = `{ $sign } null` in Zeile { $line } ist nie wahr; schreibe `{ $test }`.
 spelling-before-start = Zeile { $line } kann `{ $name }` lesen, bevor `start` es gesetzt hat, denn die Auslöser laufen nebeneinander; ergänze `memory ready = false`, beende `start` mit `ready = true` und beginne diesen Block mit `if not ready fail`.
 spelling-uuid = Zeile { $line } ordnet nach `{ $name }`, aber ein echtes `gen_random_uuid()` ist zufällig und zählt nicht wie hier aufwärts; nimm eine Spalte vom Typ `bigserial`.
-spelling-long-literal = `{ $number }` in Zeile { $line } verliert Stellen, denn ein Wert hat hier nur drei Nachkommastellen; speichere ihn als ganze Zahl in einer kleineren Einheit, etwa 125 für 1,25 %, und teile erst beim Runden: `round(amount * rate / 10000.0, 2)`.
-spelling-lost-digits = `{ $formula }` in Zeile { $line } kann Stellen verlieren, denn ein Wert hat hier nur drei Nachkommastellen; runde direkt bei der Berechnung, etwa mit `{ $rounded }`.
 doubt-invalid-json = Zeile { $line } speichert ungültiges JSON in `{ $column }`: `{ $value }`. Der Lauf nimmt es an, aber in PostgreSQL schlägt diese Anweisung fehl.
 
 ## Das Ergebnis eines Entwurfs

@@ -41,7 +41,6 @@ assumed-setting = { $name ->
 }
 product-compared = mit dem echten Server verglichen
 product-documented = laut Dokumentation
-unlogged-ignored = `unlogged` hat keine Wirkung: Die Tabelle { $table } behält hier ihre Zeilen, während PostgreSQL sie nach einem Absturz der Datenbank leert.
 down-part-skipped = Der Down-Teil einer Migration wird übersprungen ({ $lines }): { $statements }. Soll eine Anweisung laufen, verschiebe sie vor den Down-Kommentar.
 down-part-lines = Zeilen { $first } bis { $last }
 left-out-lines = Zeilen { $lines }

@@ -83,10 +83,6 @@ spelling-null = `{ $sign } null` in line { $line } is never true; write `{ $test
 spelling-before-start = Line { $line } can read `{ $name }` before `start` has set it, because the triggers run side by side; add `memory ready = false`, end `start` with `ready = true`, and begin this block with `if not ready fail`.
 # Arguments: $line, $name
 spelling-uuid = Line { $line } orders by `{ $name }`, but a real `gen_random_uuid()` is random and does not count upwards as it does here; use a `bigserial` column.
-# Arguments: $number, $line
-spelling-long-literal = `{ $number }` in line { $line } loses digits, because a value has only three decimal places here; keep it as a whole number of a smaller unit, such as 125 for 1.25 %, and divide where you round: `round(amount * rate / 10000.0, 2)`.
-# Arguments: $formula, $line, $rounded
-spelling-lost-digits = `{ $formula }` in line { $line } can lose digits, because a value has only three decimal places here; round it where it is computed, as in `{ $rounded }`.
 # Arguments: $line, $value, $column
 doubt-invalid-json = Line { $line } stores invalid JSON in `{ $column }`: `{ $value }`. The run accepts it, but in PostgreSQL this statement fails.
 

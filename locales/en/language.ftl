@@ -153,6 +153,10 @@ mistake-index = A list has no index. `{ $name }.id` reads the first row, `for` r
 mistake-needs-step = A crash happens at a step, as in `{ $step }`. At a time, write `{ $time }`.
 # Arguments: $construct, $wanted
 mistake-no-sql-for = Crashpoint's SQL has no `{ $construct }`. Write `{ $wanted }`.
+mistake-session-setting = `{ $setting }` changes what each statement does, and is not simulated. Delete this line, and say it in the steps: `begin isolation level …`, or `within 5s` behind a statement.
+mistake-drops-table = This drops the table `{ $table }`, which stands above. If the line belongs to the Down part of a migration, delete that part.
+# Arguments: $clause, $position
+mistake-no-item-at = `{ $clause } { $position }` names no item of this select. Write the name of a column.
 mistake-no-sql-clause = Crashpoint's SQL has no `{ $construct }`. Leave it out.
 mistake-routine = Crashpoint's SQL has no `{ $construct }`. Write its statements in the service, between `begin` and `commit`, at the place where they would run. `crashpoint import` reads the rest of such a script.
 mistake-do-block = Crashpoint's SQL has no `{ $construct }`. Write its statements in the service or, if they make or change tables, below `database`. `crashpoint import` reads the rest of such a script.

@@ -48,7 +48,6 @@ assumed-setting = { $name ->
 }
 product-compared = compared with the real server
 product-documented = from the documentation
-unlogged-ignored = `unlogged` has no effect: the table { $table } keeps its rows here, while PostgreSQL empties it after a crash of the database.
 # Arguments: $lines, $statements
 down-part-skipped = The Down part of a migration is skipped ({ $lines }): { $statements }. To run a statement, move it above the Down comment.
 # Arguments: $first, $last

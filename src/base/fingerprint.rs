@@ -158,7 +158,11 @@ impl<'a> Fingerprint<'a> {
                 self.number(10u8);
                 self.handle(*number);
             }
-            Value::Numeric(thousandths) => self.tagged(12, *thousandths),
+            Value::Numeric(number) => {
+                self.tagged(12, number.scale().into());
+                self.integer((number.mantissa() >> 64) as i64);
+                self.integer(number.mantissa() as i64);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 //! Values of cells, variables and message fields.
 
+pub use rust_decimal::Decimal;
 use std::fmt;
 use std::rc::Rc;
 
@@ -37,13 +38,22 @@ pub enum Value {
     Receipt { queue: u16, delivery: u32 },
     /// The handle of an asynchronous publish, for `confirm`: its number in the run, from 1.
     Handle(u32),
-    /// A decimal number of SQL, in thousandths.
-    Numeric(i64),
+    /// A decimal number of SQL, with its own scale: `10.00` equals `10.0`, but is written with two places.
+    Numeric(Decimal),
 }
 
 impl Value {
     pub fn text(text: impl AsRef<str>) -> Value {
         Value::Text(Rc::from(text.as_ref()))
+    }
+
+    /// The number of an `Int` or a `Numeric`.
+    pub fn as_decimal(&self) -> Option<Decimal> {
+        match *self {
+            Value::Int(whole) => Some(whole.into()),
+            Value::Numeric(number) => Some(number),
+            _ => None,
+        }
     }
 
     /// Length of a text that has the form of a JSON object or array; 0 for any other value.
@@ -153,14 +163,7 @@ impl fmt::Display for Value {
             Value::List(items) => write!(f, "[{}]", items.len()),
             Value::Receipt { queue, delivery } => write!(f, "receipt {queue}/{delivery}"),
             Value::Handle(number) => write!(f, "publish {number}"),
-            Value::Numeric(thousandths) => {
-                let (whole, part) = (thousandths.unsigned_abs() / 1000, thousandths.unsigned_abs() % 1000);
-                let sign = if *thousandths < 0 { "-" } else { "" };
-                match part {
-                    0 => write!(f, "{sign}{whole}"),
-                    _ => write!(f, "{sign}{whole}.{}", format!("{part:03}").trim_end_matches('0')),
-                }
-            }
+            Value::Numeric(number) => write!(f, "{number}"),
         }
     }
 }

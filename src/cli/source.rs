@@ -134,7 +134,6 @@ impl ScenarioSource {
         }
         let checks = describe::ignored_checks(&scenario, Language::En).into_iter();
         for sentence in checks
-            .chain(describe::unlogged_tables(&scenario, Language::En))
             .map(|(_, sentence)| sentence)
             .chain(describe::chosen_length(&scenario, Language::En))
         {

@@ -291,6 +291,16 @@ impl Database {
         self.sessions = surviving;
     }
 
+    /// After a crash, PostgreSQL empties each `unlogged` table.
+    pub(crate) fn empty_unlogged_tables(&mut self, schema: &DatabaseSchema, stamp: Stamp) {
+        for (table, declared) in self.tables.iter_mut().zip(&schema.tables) {
+            if declared.is_unlogged {
+                self.commits += 1;
+                Rc::make_mut(table).empty(stamp, self.commits);
+            }
+        }
+    }
+
     /// A statement fails before it is executed: the transaction is aborted or, if the statement `ends` it, rolled back. Returns the woken
     /// sessions.
     pub(crate) fn refuse(&mut self, session: SessionId, ends: bool) -> Vec<SessionId> {

@@ -21,7 +21,6 @@ pub(crate) use products::LeaseWord;
 pub(crate) use products::chosen_length;
 pub use products::default_names;
 pub(crate) use products::setting_notes;
-pub(crate) use products::unlogged_tables;
 pub use products::{assumed_settings, broker_label, evidence, ignored_checks, note, product_remarks};
 pub(crate) use skipped_parts::skipped_parts;
 pub use steps::{StepWords, beside_noun};

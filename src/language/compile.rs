@@ -4,7 +4,6 @@
 //! Only the last round reports diagnostics.
 
 mod code;
-mod decimals;
 mod declared_types;
 mod expression;
 mod operators;
@@ -69,7 +68,6 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     let promises = promise::promises(file, &symbols, diagnostics);
     settings.allowed_differences = promise::allowed_differences(file, &symbols, diagnostics);
     id_series::assign(&mut symbols.databases, &services);
-    settings.cut_numbers = symbols.decimals.cut_numbers();
     settings.chance_decisions = chance::decisions(&services);
     find_transaction_ids(&mut symbols.databases, &services);
     let variables = services.iter().enumerate();

@@ -181,9 +181,9 @@ impl<'t> Cursor<'t> {
         }
     }
 
-    /// Consumes the rest of the statement.
+    /// Consumes the rest of the statement, without its semicolon: another statement can follow in the same line.
     pub fn skip_rest(&mut self) {
-        while !self.at_end() {
+        while !self.at_end() && !self.at_symbol(";") {
             self.advance();
         }
     }

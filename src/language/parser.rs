@@ -16,6 +16,8 @@ mod unread;
 mod unsupported;
 mod uuids;
 
+pub(crate) use sql::session_setting;
+
 use super::ast::{File, Ident, SelectSyntax};
 use super::cursor::{Cursor, Parsed};
 use super::diagnostics::{Diagnostic, NameKind, Problem};

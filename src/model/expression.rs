@@ -21,11 +21,10 @@ mod evaluate;
 pub(super) mod statement;
 mod visit;
 
-pub(crate) use evaluate::{
-    PLACES, array_items, cast, constant_places, is_json, looks_like_json, normal_uuid, parse_interval, several_rows,
-    type_name,
-};
 pub use evaluate::{aggregate, evaluate, is_true};
+pub(crate) use evaluate::{
+    array_items, cast, is_json, looks_like_json, normal_uuid, parse_interval, several_rows, type_name,
+};
 
 /// Prefixes with which [`Function::Fresh`] gives a uuid of version 4 or 7. The databases have other ones.
 pub(crate) const UUID_PREFIXES: [&str; 2] = ["00000000-0000-4000-9000", "00000000-0000-7000-9000"];
@@ -93,7 +92,10 @@ impl Expr {
     /// The operand of a comparison as it is written, without the call that makes JSON or a uuid comparable.
     pub(crate) fn written_operand(&self) -> &Expr {
         match self.as_call() {
-            Some((Function::NormalJson | Function::JsonSortKey | Function::NormalUuid, [operand])) => operand,
+            Some((
+                Function::NormalJson | Function::JsonSortKey | Function::NormalUuid | Function::StoredJson,
+                [operand],
+            )) => operand,
             _ => self,
         }
     }
@@ -196,8 +198,10 @@ pub enum Function {
     NormalUuid,
     /// The same for the items of an array or a list.
     NormalUuids,
-    /// A number, rounded to this many decimal places.
-    Rounded,
+    /// A number as `numeric(digits, places)` has it, from the number and these two.
+    Fitted,
+    /// JSON as `jsonb` gives it back.
+    StoredJson,
     // In SQL only.
     /// `clock_timestamp()`: the current instant, also within a transaction.
     Clock,
@@ -207,7 +211,10 @@ pub enum Function {
     Epoch,
     /// `make_interval(…)`: weeks, days, hours, minutes, seconds.
     MakeInterval,
+    /// `round(x)` and `round(x, places)`.
     Round,
+    /// `trunc(x)` and `trunc(x, places)`.
+    Truncate,
     Floor,
     Ceiling,
     Absolute,
@@ -295,6 +302,7 @@ pub struct AdvisoryLock {
 pub enum Aggregate {
     Count,
     Sum,
+    Average,
     Min,
     Max,
 }
@@ -310,7 +318,7 @@ pub enum SqlType {
     Boolean,
     Timestamptz,
     Interval,
-    /// `numeric`, `double precision`, with three decimal places.
+    /// `numeric`. It also stands in for `double precision`.
     Numeric,
 }
 
@@ -318,20 +326,31 @@ pub enum SqlType {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum TypeDetail {
     Plain,
-    /// `json` or `jsonb`.
-    Json,
+    /// `json`, which keeps its text, or `jsonb`.
+    Json {
+        is_binary: bool,
+    },
+    /// `citext`: texts that differ only in case are equal.
+    CaseFree,
     Uuid,
     /// With the type of its items.
     Array(SqlType),
-    /// The decimal places of `numeric(10, 2)`.
-    Scale(i64),
+    /// `numeric(10, 2)`.
+    Decimal {
+        digits: i64,
+        places: i64,
+    },
 }
 
 /// The change that a declared type makes to a value that is stored or cast.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum StoredForm {
-    /// To this many decimal places.
-    Rounded(i64),
+    /// Rounded to these places. A number with more digits is an error.
+    Decimal {
+        digits: i64,
+        places: i64,
+    },
+    Jsonb,
     /// The usual spelling.
     Uuid,
 }

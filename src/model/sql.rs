@@ -8,15 +8,15 @@ mod parts;
 
 pub use crate::model::expression::enum_type::EnumType;
 pub use crate::model::expression::statement::{
-    ConflictUpdate, Delete, Insert, Isolation, Items, Join, JoinPart, LockStrength, LockWait, NO_TABLE, OnConflict,
-    OrderBy, RowLock, RowSource, Select, Statement, Union, Update, Window, With,
+    ConflictUpdate, Delete, Groups, Insert, Isolation, Items, Join, JoinPart, LockStrength, LockWait, NO_TABLE,
+    OnConflict, OrderBy, RowLock, RowSource, Select, Statement, Union, Update, Window, With,
 };
 pub(crate) use extent::{Excess, Extent};
 pub use foreign_key::{ForeignKey, ParentKey, ReferentialAction};
 pub use parts::tables;
 
 use crate::base::value::{Name, Value};
-use crate::model::expression::{Expr, SqlType, StoredForm, TypeDetail};
+use crate::model::expression::{Expr, Failure, SqlType, StoredForm, TypeDetail};
 use std::rc::Rc;
 
 /// A table, or an outside party's record of effects.
@@ -30,7 +30,7 @@ pub struct TableSchema {
     pub uniques: Vec<Unique>,
     pub checks: Vec<Check>,
     pub foreign_keys: Vec<ForeignKey>,
-    /// It runs as other tables do.
+    /// A crash of its database empties it.
     pub is_unlogged: bool,
 }
 
@@ -55,6 +55,34 @@ pub struct Column {
     pub not_null: bool,
     pub enum_type: Option<Rc<EnumType>>,
     pub default: Default,
+    /// Gives the values of [`Default::Serial`].
+    pub sequence: Sequence,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Sequence {
+    pub first: i64,
+    pub step: i64,
+    /// The table and the position of an earlier column that draws from the same sequence.
+    pub shared_with: Option<(u16, usize)>,
+}
+
+impl Sequence {
+    pub const FROM_ONE: Sequence = Sequence {
+        first: 1,
+        step: 1,
+        shared_with: None,
+    };
+}
+
+impl Column {
+    /// A value in the form of the declared type.
+    pub(crate) fn stored(&self, value: Value) -> Result<Value, Failure> {
+        match self.stored_form {
+            Some(form) => form.of(&value),
+            None => Ok(value),
+        }
+    }
 }
 
 /// Value of a column that an insert does not name.
@@ -62,7 +90,7 @@ pub struct Column {
 pub enum Default {
     Null,
     Expr(Expr),
-    /// `serial`, `bigserial`: the next value of the column's sequence, from 1; never reused.
+    /// `serial`, `bigserial`: the next value of the column's sequence; never reused.
     Serial,
 }
 
@@ -111,15 +139,6 @@ impl TableSchema {
     /// Makes it equal to the same declaration in other lines.
     pub fn forget_lines(&mut self) {
         self.columns.iter_mut().for_each(|column| column.line = 0);
-    }
-
-    /// Gives the values of a new row the forms of their declared types.
-    pub(crate) fn give_stored_forms(&self, values: &mut [Value]) {
-        for (column, value) in self.columns.iter().zip(values) {
-            if let Some(form) = column.stored_form {
-                *value = form.of(value);
-            }
-        }
     }
 
     /// The first column that is unique by itself.

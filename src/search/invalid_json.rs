@@ -67,7 +67,8 @@ impl InvalidJson {
 
 /// An outside party accepts every value.
 fn columns(program: &Program) -> impl Iterator<Item = TableColumn<'_>> {
-    program.table_columns(TypeDetail::Json)
+    let of_type = |is_binary| program.table_columns(TypeDetail::Json { is_binary });
+    of_type(true).chain(of_type(false))
 }
 
 fn invalid<'r>(row: &'r Row, column: TableColumn<'_>) -> Option<&'r str> {

@@ -7,7 +7,6 @@ use crate::base::texts::{self, Language};
 use crate::base::value::Value;
 use crate::judge::verdict::Verdict;
 use crate::model::expression::{Expr, Function, Operator, Slot, SqlType};
-use crate::model::program::settings::CutNumber;
 use crate::model::program::value_flow::{Holder, ordered_uuids};
 use crate::model::program::{AssignTarget, Instruction, Program, Request, Service, TriggerKind};
 use crate::model::sql::{Select, Statement};
@@ -34,7 +33,6 @@ pub(crate) fn misleading_spellings(program: &Program) -> Vec<Doubt> {
             texts::spelling_uuid(language, &line, &name)
         }));
     }
-    doubts.extend(program.settings.cut_numbers.iter().map(lost_digits));
     doubts.sort_shared_by_key(|doubt| doubt.line);
     // A handler is compiled once for each call, and a name is often misused in several lines.
     let mut distinct: Vec<Doubt> = Vec::new();
@@ -56,20 +54,6 @@ pub(crate) fn spelling_notes(program: &Program, verdict: Verdict, language: Lang
                 .map(|own| own.sentence(language).to_owned()),
         ),
     }
-}
-
-fn lost_digits(number: &CutNumber) -> Doubt {
-    let CutNumber { line, formula, .. } = number;
-    let rounded = match number.is_in_sql {
-        true => format!("round({formula}, 2)"),
-        false => format!("({formula})::numeric(12,2)"),
-    };
-    Doubt::at_line(DoubtKind::Spelling, *line, formula, |language| {
-        match number.is_literal {
-            true => texts::spelling_long_literal(language, formula, line),
-            false => texts::spelling_lost_digits(language, formula, line, &rounded),
-        }
-    })
 }
 
 fn line_of(instruction: &Instruction) -> Option<u32> {

@@ -16,7 +16,11 @@ use crashpoint::model::sql::{DatabaseSchema, Statement};
 use history::{Action, History};
 use std::collections::BTreeMap;
 
-const CASES: &str = include_str!("../external/conformance/database/cases/statements.txt");
+const CASES: &str = concat!(
+    include_str!("../external/conformance/database/cases/statements.txt"),
+    include_str!("../external/conformance/database/cases/numbers.txt"),
+    include_str!("../external/conformance/database/cases/scripts.txt"),
+);
 
 /// The statements of a case, each on a line of one service.
 fn compile(history: &History) -> Result<(DatabaseSchema, Vec<Option<Statement>>), String> {

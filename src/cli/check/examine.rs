@@ -59,8 +59,6 @@ pub fn examine(document: &CheckedDocument, chosen_limit: Option<u32>, workers: &
                 "outside",
                 describe::ignored_checks(&scenario, LANGUAGE),
             ));
-            let unlogged = describe::unlogged_tables(&scenario, LANGUAGE);
-            notes.extend(at_parties(document, "database", unlogged));
             let defaults = examination.default_notes(&scenario, length);
             notes.extend(at_parties(document, "broker", defaults));
             let chosen = describe::chosen_length(&scenario, LANGUAGE).map(|sentence| (0, sentence));

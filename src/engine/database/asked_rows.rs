@@ -27,7 +27,7 @@ impl Database {
     }
 
     fn asked_by_select(&self, select: &Select, scope: &StatementScope<'_>) -> Vec<(u16, u64)> {
-        match select.items.aggregates {
+        match select.folds_rows() {
             true => Vec::new(),
             false => self.asked_by(RowQuery::of(select), scope),
         }

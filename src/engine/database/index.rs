@@ -5,7 +5,7 @@
 use super::SessionId;
 use super::tree::Tree;
 use crate::base::value::{Row, Value};
-use crate::model::expression::{Expr, Scope, SqlType, is_true};
+use crate::model::expression::{Expr, Function, Scope, SqlType, TypeDetail, evaluate, is_true};
 use crate::model::sql::{TableSchema, Unique};
 use std::rc::Rc;
 
@@ -13,6 +13,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) struct Index {
     pub columns: Rc<[(u16, SqlType)]>,
+    /// For each column, the function that gives equal values one spelling, if its type has several.
+    pub spellings: Rc<[Option<Function>]>,
     pub primary: bool,
     /// Condition of a partial index.
     pub filter: Option<Rc<Expr>>,
@@ -49,8 +51,14 @@ impl Index {
                 .get(usize::from(*column))
                 .map(|found| (*column, found.kind))
         };
+        let spelling = |column: &u16| match table.columns.get(usize::from(*column))?.detail {
+            TypeDetail::CaseFree => Some(Function::Lower),
+            TypeDetail::Json { is_binary: true } => Some(Function::NormalJson),
+            _ => None,
+        };
         Index {
             columns: unique.columns.iter().filter_map(kind).collect(),
+            spellings: unique.columns.iter().map(spelling).collect(),
             primary: unique.primary,
             filter: unique.filter.clone().map(Rc::new),
             holders: Tree::new(),
@@ -66,7 +74,23 @@ impl Index {
             return None;
         }
         let value = |(column, _): &(u16, SqlType)| row.values().get(usize::from(*column)).cloned();
-        key_of(self.columns.iter().map(value).collect::<Option<Vec<Value>>>()?)
+        self.key_of(self.columns.iter().map(value).collect::<Option<Vec<Value>>>()?)
+    }
+
+    /// The key made of the values of its columns; `None` if one is null.
+    pub(super) fn key_of(&self, mut values: Vec<Value>) -> Option<Value> {
+        if values.contains(&Value::Null) {
+            return None;
+        }
+        for (value, spelling) in values.iter_mut().zip(&*self.spellings) {
+            if let Some(function) = spelling {
+                *value = evaluate(&function.call(vec![Expr::Literal(value.clone())]), &NoRow).ok()?;
+            }
+        }
+        match values.len() {
+            1 => values.pop(),
+            _ => Some(Value::List(Rc::new(values))),
+        }
     }
 
     /// The place of a row in the order of the index.
@@ -89,22 +113,15 @@ impl Index {
     }
 }
 
+struct NoRow;
+
+impl Scope for NoRow {}
+
 /// Scope of the condition of a partial index.
 struct IndexedRow<'a>(&'a Row);
 
 impl Scope for IndexedRow<'_> {
     fn column(&self, _: u8, column: u16) -> Value {
         self.0.values().get(usize::from(column)).cloned().unwrap_or(Value::Null)
-    }
-}
-
-/// The key made of the values of an index's columns; `None` if one is null.
-pub(super) fn key_of(mut values: Vec<Value>) -> Option<Value> {
-    if values.contains(&Value::Null) {
-        return None;
-    }
-    match values.len() {
-        1 => values.pop(),
-        _ => Some(Value::List(Rc::new(values))),
     }
 }

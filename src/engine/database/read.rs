@@ -24,6 +24,7 @@ use crate::base::sorting::SharedSort;
 use crate::base::value::{Row, Value};
 use crate::model::expression::{ErrorClass, Expr, Failure, Scope, evaluate, is_true};
 use crate::model::sql::{Delete, Extent, Items, Join, OrderBy, Select, Statement, Update};
+use aggregate::Group;
 use lookup::Scan;
 use std::cell::RefCell;
 use std::cmp::Ordering;
@@ -140,6 +141,10 @@ impl<'a> SnapshotReader<'a> {
     /// The result rows of a select that takes no locks.
     pub(super) fn select(&self, select: &Select, outer: &dyn Scope) -> Result<Vec<Row>, Failure> {
         let (limit, offset) = (self.limit(select, outer)?, self.offset(select, outer)?);
+        if let Some(groups) = &select.groups {
+            let rows = self.grouped(select, groups, outer)?;
+            return Ok(rows.into_iter().skip(offset).take(limit).collect());
+        }
         let wanted = if select.items.aggregates {
             usize::MAX
         } else {
@@ -147,7 +152,7 @@ impl<'a> SnapshotReader<'a> {
         };
         let rows = self.find_numbered(select, wanted, outer)?;
         let mut result = if select.items.aggregates {
-            vec![self.fold(&select.items, &rows, outer)?]
+            vec![self.fold(&select.items, &Group::of_all(rows), outer)?]
         } else {
             let project = |(_, row): &(u64, Row)| self.project(&select.items, row, outer);
             rows.iter()

@@ -24,7 +24,7 @@ pub(super) struct StoredTable {
     pub uniques: Vec<Index>,
     /// Last commit that updated a row under the strongest lock; as in PostgreSQL this counts as a change of its keys.
     pub key_changes: Tree<u64, u32>,
-    /// Last value of each column's sequence; 0 at first, and for columns without a sequence.
+    /// For each column, the number of values that its sequence has given.
     pub sequences: Vec<i64>,
     /// Identity of the next inserted row.
     pub next: u64,
@@ -77,6 +77,7 @@ impl StoredTable {
             columns: Rc::clone(&now.columns),
             primary: now.primary,
             filter: now.filter.clone(),
+            spellings: Rc::clone(&now.spellings),
             holders: old.holders.clone(),
             claims: now.claims.clone(),
         };
@@ -156,6 +157,14 @@ impl StoredTable {
                 commit,
             });
         }
+    }
+
+    /// Deletes all committed rows, and sets the sequences back.
+    pub(super) fn empty(&mut self, stamp: Stamp, commit: u32) {
+        for identity in Vec::from_iter(self.heap.iter().map(|(identity, _)| *identity)) {
+            self.commit(identity, None, stamp, commit);
+        }
+        self.sequences.fill(0);
     }
 
     /// Sets or removes the lock of a session on a row.

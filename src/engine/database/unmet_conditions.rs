@@ -72,7 +72,7 @@ struct AskedRow<'a> {
 
 impl AskedRow<'_> {
     fn unmet_by_select(&self, select: &Select) -> Option<Vec<UnmetCondition>> {
-        if select.items.aggregates {
+        if select.folds_rows() {
             return None;
         }
         self.unmet_by(RowQuery::of(select))

@@ -41,7 +41,9 @@ impl Kernel<'_> {
         match party {
             Party::Database(database) => {
                 self.end_all_connections(party);
-                self.world.databases[usize::from(database)].down();
+                let index = usize::from(database);
+                self.world.databases[index].down();
+                self.world.databases[index].empty_unlogged_tables(&self.program.databases[index], stamp);
             }
             Party::Broker(broker) => {
                 let mut events = Vec::new();

@@ -68,8 +68,10 @@ fn stored(outside: &Outside, row: &Row) -> Row {
         if is_rounded && let Ok(whole) = cast(value, SqlType::BigInt) {
             *value = whole;
         }
+        if let Ok(stored) = column.stored(value.clone()) {
+            *value = stored;
+        }
     }
-    outside.record.give_stored_forms(&mut values);
     Row::new(outside.record.names.clone(), values)
 }
 

@@ -128,12 +128,7 @@ pub fn product_remarks(scenario: &Scenario, length: Millis, language: Language) 
     remarks.extend(chosen_length(scenario, language));
     let checks = ignored_checks(scenario, language).into_iter();
     let assumed = assumed_settings(scenario, length, language);
-    remarks.extend(
-        checks
-            .chain(unlogged_tables(scenario, language))
-            .chain(assumed)
-            .map(|(_, sentence)| sentence),
-    );
+    remarks.extend(checks.chain(assumed).map(|(_, sentence)| sentence));
     remarks
 }
 
@@ -154,16 +149,6 @@ pub fn ignored_checks(scenario: &Scenario, language: Language) -> Vec<(u16, Stri
     checked
         .map(|(number, party)| (number, texts::outside_check_ignored(language, &party.record.name)))
         .collect()
-}
-
-/// For each `unlogged` table: the number of its database, and the sentence that it keeps its rows.
-pub(crate) fn unlogged_tables(scenario: &Scenario, language: Language) -> Vec<(u16, String)> {
-    let mut sentences = Vec::new();
-    for (number, database) in (0..).zip(&scenario.program.databases) {
-        let unlogged = database.tables.iter().filter(|table| table.is_unlogged);
-        sentences.extend(unlogged.map(|table| (number, texts::unlogged_ignored(language, &table.name))));
-    }
-    sentences
 }
 
 /// "sqs (RabbitMQ)": a name alone can suggest another product.

@@ -47,12 +47,10 @@ pub(super) fn value(context: &CheckContext<'_>, database: u16, select: &Select, 
 
 /// A `numeric` column equals the whole number with its value.
 fn is_same(one: &Value, other: &Value) -> bool {
-    match (one, other) {
-        (Value::Numeric(thousandths), Value::Int(whole)) | (Value::Int(whole), Value::Numeric(thousandths)) => {
-            whole.checked_mul(1_000) == Some(*thousandths)
-        }
-        _ => one == other,
-    }
+    one == other
+        || one
+            .as_decimal()
+            .is_some_and(|number| Some(number) == other.as_decimal())
 }
 
 /// Checks that the set has at most `allowed` rows at the end, without excused ones.

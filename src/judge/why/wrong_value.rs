@@ -63,7 +63,7 @@ fn wrong_rows(case: &Case<'_, '_>) -> Option<Vec<u64>> {
     let PromiseKind::Value { database, select, .. } = case.promise? else {
         return None;
     };
-    if select.items.aggregates && found <= promised {
+    if select.folds_rows() && found <= promised {
         return None;
     }
 

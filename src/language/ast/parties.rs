@@ -8,6 +8,7 @@ use crate::model::program::product::Clause;
 use crate::model::program::settings::table::SettingValue;
 use crate::model::program::{Exhausted, QueueRules, Unroutable};
 use crate::model::sql::ReferentialAction;
+use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct DatabaseSyntax {
@@ -16,6 +17,43 @@ pub struct DatabaseSyntax {
     pub indexes: Vec<IndexSyntax>,
     pub enums: Vec<EnumSyntax>,
     pub initial: Vec<InsertSyntax>,
+    /// The sequences that a statement has made or changed, by their name in lower case.
+    pub sequences: BTreeMap<String, Numbering>,
+}
+
+/// The state of a sequence in a script.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Numbering {
+    /// Where `restart` begins.
+    pub start: i64,
+    /// The last value that a row of the script has got.
+    pub last: Option<i64>,
+    /// The first value since it was made or restarted.
+    pub first: i64,
+    pub step: i64,
+}
+
+impl Numbering {
+    pub const FROM_ONE: Numbering = Numbering {
+        start: 1,
+        last: None,
+        first: 1,
+        step: 1,
+    };
+
+    pub fn next(&self) -> i64 {
+        self.last.map_or(self.first, |last| last.saturating_add(self.step))
+    }
+}
+
+impl DatabaseSyntax {
+    /// The name and the state of the sequence from which a column draws.
+    pub fn sequence_of(&self, table: &TableSyntax, column: &ColumnSyntax) -> (String, Numbering) {
+        let usual = || constraint_name(&table.name.text, std::slice::from_ref(&column.name), "seq").to_lowercase();
+        let name = column.sequence.clone().unwrap_or_else(usual);
+        let numbering = self.sequences.get(&name).copied().unwrap_or(column.numbering);
+        (name, numbering)
+    }
 }
 
 /// `create type NAME as enum ('label', …)`.
@@ -55,6 +93,10 @@ pub struct ColumnSyntax {
     /// The name of an enum type.
     pub enum_type: Option<Ident>,
     pub serial: bool,
+    /// The name of its sequence in lower case, if the text gives one.
+    pub sequence: Option<String>,
+    /// The options of an identity column.
+    pub numbering: Numbering,
     pub not_null: bool,
     pub default: Option<Expression>,
 }

@@ -3,14 +3,14 @@
 use super::types::Type;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{File, TableSyntax, TypeDetail};
-use crate::model::expression::{Expr, Function, PLACES, SqlType, StoredForm};
+use crate::model::expression::{Expr, Function, StoredForm};
 use crate::model::program::Relation;
 use crate::model::sql::EnumType;
 use std::rc::Rc;
 
 #[derive(Default)]
 pub struct DeclaredTypes {
-    /// Those with a detail, and those of decimal numbers.
+    /// Those with a detail.
     columns: Vec<DeclaredColumn>,
     enums: Vec<Rc<EnumType>>,
     /// Where each uuid has only one spelling, it is a text like any other.
@@ -35,8 +35,7 @@ impl DeclaredTypes {
         let mut columns = Vec::new();
         let mut add = |relation, table: &TableSyntax| {
             let all = table.columns.iter().enumerate();
-            let detailed =
-                all.filter(|(_, column)| column.detail != TypeDetail::Plain || column.kind == SqlType::Numeric);
+            let detailed = all.filter(|(_, column)| column.detail != TypeDetail::Plain);
             columns.extend(detailed.map(|(position, column)| DeclaredColumn {
                 relation,
                 position,
@@ -68,7 +67,8 @@ impl DeclaredTypes {
     pub fn refine(&self, relation: Relation, shape: &mut [(Name, Type)]) {
         for column in self.columns.iter().filter(|column| column.relation == relation) {
             shape[column.position].1 = match column.detail {
-                TypeDetail::Json => Type::Json,
+                TypeDetail::Json { .. } => Type::Json,
+                TypeDetail::CaseFree => Type::CaseFree,
                 TypeDetail::Array(items) => Type::Array(items),
                 TypeDetail::Uuid if self.respells_uuids => Type::Uuid,
                 _ => continue,
@@ -79,7 +79,8 @@ impl DeclaredTypes {
     /// `None` if the type leaves a value as it is.
     pub fn stored_form(&self, detail: TypeDetail) -> Option<StoredForm> {
         match detail {
-            TypeDetail::Scale(places) => Some(StoredForm::Rounded(places)),
+            TypeDetail::Decimal { digits, places } => Some(StoredForm::Decimal { digits, places }),
+            TypeDetail::Json { is_binary: true } => Some(StoredForm::Jsonb),
             TypeDetail::Uuid if self.respells_uuids => Some(StoredForm::Uuid),
             _ => None,
         }
@@ -88,36 +89,13 @@ impl DeclaredTypes {
     /// A value in the form of a type. `None` if the type leaves it as it is.
     pub fn form(&self, value: &Expr, detail: TypeDetail) -> Option<Expr> {
         Some(match self.stored_form(detail)? {
-            StoredForm::Rounded(places) => {
-                Function::Rounded.call(vec![value.clone(), Expr::Literal(Value::Int(places))])
+            StoredForm::Decimal { digits, places } => {
+                let [digits, places] = [digits, places].map(|count| Expr::Literal(Value::Int(count)));
+                Function::Fitted.call(vec![value.clone(), digits, places])
             }
+            StoredForm::Jsonb => Function::StoredJson.call(vec![value.clone()]),
             StoredForm::Uuid => Function::NormalUuid.call(vec![value.clone()]),
         })
-    }
-
-    /// The decimal places to which a column rounds.
-    pub fn scale(&self, relation: Relation, name: &str) -> Option<i64> {
-        let mut columns = self.columns.iter();
-        match columns
-            .find(|column| column.relation == relation && *column.name == *name)?
-            .detail
-        {
-            TypeDetail::Scale(places) => Some(places),
-            _ => None,
-        }
-    }
-
-    /// The most decimal places that a column of this name has.
-    pub fn places(&self, name: &str) -> Option<u32> {
-        let named = self
-            .columns
-            .iter()
-            .filter(|column| column.name.eq_ignore_ascii_case(name));
-        let places = named.map(|column| match column.detail {
-            TypeDetail::Scale(places) => u32::try_from(places).unwrap_or(PLACES),
-            _ => PLACES,
-        });
-        places.max()
     }
 
     /// `None` also if two databases give this name different labels.

@@ -1,7 +1,6 @@
 //! Compiler for expressions: resolves names by context, and checks types where they are known.
 
 mod arrays;
-mod decimals;
 pub mod enums;
 pub mod equality;
 mod extent;
@@ -20,9 +19,9 @@ use super::symbols::Symbols;
 use super::types::{self, RowShape, Type};
 use super::variables::Variables;
 use crate::base::value::{Name, Value};
-use crate::language::ast::{Expression, ExpressionKind, FromItem, Ident, SelectSyntax};
+use crate::language::ast::{Expression, ExpressionKind, Ident, SelectSyntax};
 use crate::language::diagnostics::{Diagnostic, Problem, Span};
-use crate::model::expression::{Aggregate, Expr};
+use crate::model::expression::{Aggregate, Expr, SqlType};
 use crate::model::program::Relation;
 use crate::model::sql::{self, Window};
 use std::cell::Cell;
@@ -53,6 +52,15 @@ pub struct PromiseShapes<'a> {
 pub struct Typed {
     pub expr: Expr,
     pub kind: Type,
+}
+
+impl Typed {
+    /// Converts a whole number that stands beside decimal ones.
+    pub fn widen(&mut self, common: &Type) {
+        if *common == Type::Numeric && self.kind.is_whole() {
+            *self = typed(Expr::Cast(Box::new(self.expr.clone()), SqlType::Numeric), Type::Numeric);
+        }
+    }
 }
 
 /// Compiles the expressions of one statement.
@@ -96,15 +104,6 @@ pub struct InSql {
     /// Rows of the enclosing selects, innermost last.
     pub levels: Vec<Rc<RowScope>>,
     pub aggregates: Aggregates,
-    /// Set while the innermost select computes the values of its groups.
-    pub groups: Option<Rc<Groups>>,
-}
-
-/// The rows of a select with `group by` or `having`, and the keys that divide them.
-pub struct Groups {
-    pub from: Vec<FromItem>,
-    pub filter: Option<Expression>,
-    pub keys: Vec<Expression>,
 }
 
 /// The columns of a joined row.
@@ -192,7 +191,6 @@ impl<'a> Compiler<'a> {
         self.levels += 1;
         let compiled = self.by_kind(expression);
         self.levels -= 1;
-        self.record_places(expression, &compiled);
         compiled
     }
 

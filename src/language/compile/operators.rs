@@ -39,13 +39,16 @@ fn concatenation(left: &Type, right: &Type) -> Option<Type> {
 }
 
 fn arithmetic(operator: Operator, left: &Type, right: &Type) -> Option<Type> {
-    use Type::{Int, Interval, Numeric, Time};
+    use Type::{BigInt, Int, Interval, Numeric, Time};
     if left.is_number() && right.is_number() && [left, right].contains(&&Numeric) {
         return Some(Numeric);
     }
+    if left.is_whole() && right.is_whole() {
+        return Some(left.join(right));
+    }
     match (operator, left, right) {
         (Operator::Multiply, Interval, Numeric) | (Operator::Multiply, Numeric, Interval) => return Some(Interval),
-        (Operator::Divide, Interval, Int | Numeric) => return Some(Interval),
+        (Operator::Divide, Interval, Int | BigInt | Numeric) => return Some(Interval),
         // The other one can be an interval.
         (Operator::Multiply | Operator::Divide, other, Numeric) | (Operator::Multiply, Numeric, other)
             if !other.is_known() =>
@@ -86,8 +89,8 @@ pub fn can_cast(from: &Type, to: SqlType) -> bool {
         _ if from.is_text() || !from.is_known() => true,
         (Type::Row(_) | Type::List(_) | Type::Receipt | Type::Handle, _) => false,
         (_, SqlType::Text) => true,
-        (Type::Int, SqlType::Boolean) | (Type::Bool, SqlType::Int) => true,
-        (Type::Int, SqlType::Numeric) | (Type::Numeric, SqlType::Int | SqlType::BigInt) => true,
+        (Type::Int | Type::BigInt, SqlType::Boolean) | (Type::Bool, SqlType::Int) => true,
+        (Type::Int | Type::BigInt, SqlType::Numeric) | (Type::Numeric, SqlType::Int | SqlType::BigInt) => true,
         (from, to) => from.fits(&Type::from(to)),
     }
 }
@@ -96,7 +99,7 @@ pub fn can_cast(from: &Type, to: SqlType) -> bool {
 pub fn read_literal(text: &str, wanted: &Type) -> Option<Value> {
     let text = text.trim();
     match wanted {
-        Type::Int => text.parse().ok().map(Value::Int),
+        Type::Int | Type::BigInt => text.parse().ok().map(Value::Int),
         Type::Bool => match text.to_ascii_lowercase().as_str() {
             "true" | "t" | "yes" | "on" | "1" => Some(Value::Bool(true)),
             "false" | "f" | "no" | "off" | "0" => Some(Value::Bool(false)),

@@ -10,7 +10,7 @@ pub enum Callee {
     Aggregate(Aggregate),
 }
 
-pub const FUNCTIONS: [(&str, Callee); 9] = [
+pub const FUNCTIONS: [(&str, Callee); 10] = [
     ("now", Callee::Function(Function::Now)),
     ("split_part", Callee::Function(Function::SplitPart)),
     ("coalesce", Callee::Function(Function::Coalesce)),
@@ -18,6 +18,7 @@ pub const FUNCTIONS: [(&str, Callee); 9] = [
     ("fresh", Callee::Function(Function::Fresh)),
     ("count", Callee::Aggregate(Aggregate::Count)),
     ("sum", Callee::Aggregate(Aggregate::Sum)),
+    ("avg", Callee::Aggregate(Aggregate::Average)),
     ("min", Callee::Aggregate(Aggregate::Min)),
     ("max", Callee::Aggregate(Aggregate::Max)),
 ];
@@ -28,6 +29,7 @@ pub enum Kind {
     Any,
     Bool,
     Int,
+    BigInt,
     /// Also takes whole numbers.
     Numeric,
     Text,
@@ -43,6 +45,7 @@ impl Kind {
             Kind::Any | Kind::Common => Type::Any,
             Kind::Bool => Type::Bool,
             Kind::Int => Type::Int,
+            Kind::BigInt => Type::BigInt,
             Kind::Numeric => Type::Numeric,
             Kind::Text => Type::Text,
             Kind::Time => Type::Time,
@@ -96,6 +99,7 @@ static SQL_FUNCTIONS: &[Signature] = &[
     signature("gen_random_uuid", Function::Uuid, &[], Kind::Text),
     signature("uuid_generate_v4", Function::Uuid, &[], Kind::Text),
     signature("round", Function::Round, &[Kind::Numeric], Kind::Numeric),
+    signature("trunc", Function::Truncate, &[Kind::Numeric], Kind::Numeric),
     signature("floor", Function::Floor, &[Kind::Numeric], Kind::Numeric),
     signature("ceil", Function::Ceiling, &[Kind::Numeric], Kind::Numeric),
     signature("ceiling", Function::Ceiling, &[Kind::Numeric], Kind::Numeric),
@@ -144,20 +148,35 @@ static SQL_FUNCTIONS: &[Signature] = &[
     signature("to_timestamp", Function::ToTimestamp, &[Kind::Numeric], Kind::Time),
     signature("pg_notify", Function::Notify, &[Kind::Text, Kind::Text], Kind::Text),
     many("hashtext", Function::Hash, &[Kind::Text], Kind::Int),
-    many("hashtextextended", Function::Hash, &[Kind::Text, Kind::Int], Kind::Int),
+    many(
+        "hashtextextended",
+        Function::Hash,
+        &[Kind::Text, Kind::Int],
+        Kind::BigInt,
+    ),
     lock("pg_advisory_lock", false, true),
     lock("pg_advisory_xact_lock", false, false),
     lock("pg_try_advisory_lock", true, true),
     lock("pg_try_advisory_xact_lock", true, false),
     many("pg_advisory_unlock", Function::AdvisoryUnlock, &[Kind::Int], Kind::Bool),
-    signature("pg_current_xact_id", Function::TransactionId, &[], Kind::Int),
-    signature("txid_current", Function::TransactionId, &[], Kind::Int),
+    signature("pg_current_xact_id", Function::TransactionId, &[], Kind::BigInt),
+    signature("txid_current", Function::TransactionId, &[], Kind::BigInt),
     signature("pg_current_snapshot", Function::Snapshot, &[], Kind::Text),
     signature("txid_current_snapshot", Function::Snapshot, &[], Kind::Text),
-    signature("pg_snapshot_xmin", Function::SnapshotXmin, &[Kind::Text], Kind::Int),
-    signature("txid_snapshot_xmin", Function::SnapshotXmin, &[Kind::Text], Kind::Int),
-    signature("pg_snapshot_xmax", Function::SnapshotXmax, &[Kind::Text], Kind::Int),
-    signature("txid_snapshot_xmax", Function::SnapshotXmax, &[Kind::Text], Kind::Int),
+    signature("pg_snapshot_xmin", Function::SnapshotXmin, &[Kind::Text], Kind::BigInt),
+    signature(
+        "txid_snapshot_xmin",
+        Function::SnapshotXmin,
+        &[Kind::Text],
+        Kind::BigInt,
+    ),
+    signature("pg_snapshot_xmax", Function::SnapshotXmax, &[Kind::Text], Kind::BigInt),
+    signature(
+        "txid_snapshot_xmax",
+        Function::SnapshotXmax,
+        &[Kind::Text],
+        Kind::BigInt,
+    ),
     signature(
         "pg_visible_in_snapshot",
         Function::VisibleInSnapshot,
@@ -181,7 +200,7 @@ static SQL_FUNCTIONS: &[Signature] = &[
     signature("like", Function::Like, &[Kind::Text, Kind::Text], Kind::Bool),
     signature("ilike", Function::ILike, &[Kind::Text, Kind::Text], Kind::Bool),
     signature("::text[]", Function::ToArray, &[Kind::Any], Kind::Text),
-    signature("::bit", Function::Bits, &[Kind::Text, Kind::Int], Kind::Int),
+    signature("::bit", Function::Bits, &[Kind::Text, Kind::Int], Kind::BigInt),
     many("array", Function::Array, &[Kind::Any], Kind::Text),
 ];
 

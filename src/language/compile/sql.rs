@@ -208,7 +208,6 @@ impl Compiler<'_> {
             database,
             levels,
             aggregates: Aggregates::Refused,
-            groups: None,
         });
         before
     }

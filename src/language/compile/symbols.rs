@@ -7,7 +7,6 @@ mod resolve;
 
 pub use resolve::unknown;
 
-use super::decimals::Decimals;
 use super::declared_types::DeclaredTypes;
 use super::types::Type;
 use crate::base::limits;
@@ -23,7 +22,6 @@ use std::rc::Rc;
 #[derive(Default)]
 pub struct Symbols {
     pub declared: DeclaredTypes,
-    pub decimals: Decimals,
     pub databases: Vec<DatabaseSchema>,
     pub brokers: Vec<BrokerSchema>,
     pub queues: Vec<QueueSchema>,

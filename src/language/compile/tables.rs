@@ -10,8 +10,11 @@ use crate::language::ast::{self, CheckRule, EnumSyntax, Expression, File, Ident}
 use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
 use crate::model::expression::Expr;
 use crate::model::program::{Outside, Relation};
-use crate::model::sql::{Check, Column, DatabaseSchema, Default as ColumnDefault, EnumType, TableSchema, Unique};
+use crate::model::sql::{
+    Check, Column, DatabaseSchema, Default as ColumnDefault, EnumType, Sequence, TableSchema, Unique,
+};
 use foreign_keys::foreign_key;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Declares the databases with their initial rows, and the outside parties.
@@ -60,6 +63,7 @@ fn database(
         .enumerate()
         .map(|(index, one)| table(relation(index), one, &database.enums, symbols, diagnostics))
         .collect();
+    set_sequences(database, &mut tables);
     for index in &database.indexes {
         let found = tables
             .iter()
@@ -90,6 +94,21 @@ fn database(
         has_transaction_ids: false,
         id_series: 0,
         mysql_rule: None,
+    }
+}
+
+fn set_sequences(database: &ast::DatabaseSyntax, tables: &mut [TableSchema]) {
+    let mut first_users = BTreeMap::new();
+    for (table, (syntax, schema)) in (0..).zip(database.tables.iter().zip(tables)) {
+        for (position, column) in syntax.columns.iter().enumerate().filter(|(_, column)| column.serial) {
+            let (name, numbering) = database.sequence_of(syntax, column);
+            let first_user = *first_users.entry(name).or_insert((table, position));
+            schema.columns[position].sequence = Sequence {
+                first: numbering.next(),
+                step: numbering.step,
+                shared_with: (first_user != (table, position)).then_some(first_user),
+            };
+        }
     }
 }
 
@@ -159,7 +178,7 @@ fn table(
                 let mut compiler = Compiler::new(symbols, Names::Constant, diagnostics);
                 compiler.is_default = true;
                 compiler.refuses_selects = Some(Problem::SelectHere);
-                ColumnDefault::Expr(compiler.stored(value, relation, &column.name.text, column.kind))
+                ColumnDefault::Expr(compiler.stored(value, &column.name.text, column.kind))
             }
         };
         schema.columns.push(Column {
@@ -171,6 +190,7 @@ fn table(
             not_null: column.not_null,
             enum_type: enum_type(column, enums),
             default,
+            sequence: Sequence::FROM_ONE,
         });
     }
     for unique in &table.uniques {

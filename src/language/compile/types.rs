@@ -14,7 +14,10 @@ pub enum Type {
     Nothing,
     /// Unknown, or more than one type.
     Any,
+    /// 32 bits in SQL, and 64 outside of it.
     Int,
+    /// It fits wherever an `Int` does.
+    BigInt,
     Text,
     Bool,
     Time,
@@ -36,6 +39,8 @@ pub enum Type {
     UntypedText,
     /// A text that is a uuid in its usual spelling, or a placeholder for one.
     Uuid,
+    /// A text that is `citext`.
+    CaseFree,
     /// A text that is an array with items of this type.
     Array(SqlType),
 }
@@ -53,13 +58,14 @@ impl Type {
         match self {
             Type::Nothing => "null",
             Type::Any => "unknown",
-            Type::Int => "int",
+            Type::Int | Type::BigInt => "int",
             Type::Text
             | Type::Enum(_)
             | Type::Label(_)
             | Type::Json
             | Type::UntypedText
             | Type::Uuid
+            | Type::CaseFree
             | Type::Array(_) => "text",
             Type::Bool => "boolean",
             Type::Time => "timestamptz",
@@ -93,7 +99,7 @@ impl Type {
     /// The type of a value, of the items of a list, or of the first field of its rows, as an array has it. Text if it is not known.
     pub fn as_item(&self) -> SqlType {
         match self.first_value() {
-            Type::Int => SqlType::BigInt,
+            Type::Int | Type::BigInt => SqlType::BigInt,
             Type::Numeric => SqlType::Numeric,
             Type::Bool => SqlType::Boolean,
             Type::Time => SqlType::Timestamptz,
@@ -103,7 +109,19 @@ impl Type {
     }
 
     pub fn is_number(&self) -> bool {
-        matches!(self, Type::Int | Type::Numeric)
+        self.is_whole() || *self == Type::Numeric
+    }
+
+    pub fn is_whole(&self) -> bool {
+        matches!(self, Type::Int | Type::BigInt)
+    }
+
+    /// The type to which SQL converts both: as [`Type::join`], but a whole number beside a decimal one becomes decimal.
+    pub fn common(&self, other: &Type) -> Type {
+        match self.is_number() && other.is_number() && !self.fits(other) {
+            true => Type::Numeric,
+            false => self.join(other),
+        }
     }
 
     pub fn enum_type(&self) -> Option<&Rc<EnumType>> {
@@ -149,6 +167,8 @@ impl Type {
             (Type::List(a), Type::List(b)) => Type::list(a.join(b)),
             (Type::Row(a), Type::Row(b)) => join_shapes(a, b),
             (a, b) if a == b => a.clone(),
+            (a, b) if a.is_whole() && b.is_whole() => Type::BigInt,
+            (Type::CaseFree, Type::UntypedText) | (Type::UntypedText, Type::CaseFree) => Type::CaseFree,
             (Type::Json, Type::UntypedText) | (Type::UntypedText, Type::Json) => Type::Json,
             (array @ Type::Array(_), Type::Array(_) | Type::UntypedText)
             | (Type::UntypedText, array @ Type::Array(_)) => array.clone(),
@@ -163,7 +183,7 @@ impl Type {
     /// The type with which a value arrives in a message. A receiver cannot tell a text from JSON.
     pub fn in_message(&self) -> &Type {
         match self {
-            Type::Text | Type::Uuid => &Type::UntypedText,
+            Type::Text | Type::Uuid | Type::CaseFree => &Type::UntypedText,
             other => other,
         }
     }
@@ -200,7 +220,8 @@ fn join_shapes(a: &RowShape, b: &RowShape) -> Type {
 impl From<SqlType> for Type {
     fn from(kind: SqlType) -> Type {
         match kind {
-            SqlType::Int | SqlType::BigInt => Type::Int,
+            SqlType::Int => Type::Int,
+            SqlType::BigInt => Type::BigInt,
             SqlType::Text => Type::Text,
             SqlType::Boolean => Type::Bool,
             SqlType::Timestamptz => Type::Time,
@@ -215,6 +236,7 @@ pub fn of_value(value: &Value) -> Type {
     match value {
         Value::Null => Type::Nothing,
         Value::Bool(_) => Type::Bool,
+        Value::Int(whole) if i32::try_from(*whole).is_err() => Type::BigInt,
         Value::Int(_) => Type::Int,
         Value::Text(_) => Type::UntypedText,
         Value::Time(_) => Type::Time,

@@ -117,6 +117,15 @@ pub enum Mistake {
     Routine(String),
     /// `do $$ … $$`, for the same reason.
     DoBlock,
+    /// `alter database … set`, with a setting that changes what statements do.
+    SessionSetting(&'static str),
+    /// `drop table` below the table, which no later statement makes again.
+    DropsTable(String),
+    /// `order by 3` in a select with two items.
+    NoItemAt {
+        clause: &'static str,
+        position: i64,
+    },
 }
 
 impl Mistake {
@@ -124,6 +133,9 @@ impl Mistake {
         use Mistake::*;
         match self {
             Instead { found, wanted } => texts::mistake_instead(language, found, wanted),
+            NoItemAt { clause, position } => texts::mistake_no_item_at(language, clause, position),
+            SessionSetting(setting) => texts::mistake_session_setting(language, setting),
+            DropsTable(table) => texts::mistake_drops_table(language, table),
             LeaveOut(found) => texts::mistake_leave_out(language, found),
             MissingBefore { missing, before } => texts::mistake_missing_before(language, before, missing),
             MissingAtEnd(missing) => texts::mistake_missing_at_end(language, missing),

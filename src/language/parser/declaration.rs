@@ -13,6 +13,7 @@ use crate::language::diagnostics::{Diagnostic, Problem, TokenClass};
 use crate::language::lexer::Token;
 use crate::language::lines::SourceLine;
 use crate::model::program::{Dedupe, Exhausted, QueueRules, StaleHandle, Unroutable};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl Parser {
@@ -49,15 +50,18 @@ impl Parser {
             WithoutEffect,
         }
         let entries = self.declarations(&line.children, |cursor| {
+            while sql::skip_statement(cursor) {
+                if cursor.at_end() {
+                    return Ok(DeclarationEntry::WithoutEffect);
+                }
+            }
             if cursor.eat("table") {
                 cursor.set_sql(true);
                 let name = cursor.name()?;
                 let table = sql::table(cursor, name)?;
                 sql::semicolon(cursor);
                 Ok(DeclarationEntry::Created(sql::Created::Table(table)))
-            } else if sql::skip_statement(cursor) {
-                Ok(DeclarationEntry::WithoutEffect)
-            } else if cursor.at_word("alter") || cursor.at_word("drop") {
+            } else if sql::is_at_migration(cursor) {
                 sql::migration(cursor).map(DeclarationEntry::Migration)
             } else if cursor.eat("create") {
                 sql::create(cursor).map(DeclarationEntry::Created)
@@ -75,6 +79,7 @@ impl Parser {
             indexes: Vec::new(),
             enums: Vec::new(),
             initial: Vec::new(),
+            sequences: BTreeMap::new(),
         };
         // A table can stand below the statements that change it.
         let (tables, others): (Vec<_>, Vec<_>) = entries
@@ -90,7 +95,7 @@ impl Parser {
                         self.diagnostics.push(*error);
                     }
                 }
-                DeclarationEntry::Created(sql::Created::Index(index)) => database.indexes.push(index),
+                DeclarationEntry::Created(sql::Created::Index(index)) => index.add_to(&mut database.indexes),
                 DeclarationEntry::Created(sql::Created::Enum(found)) => database.enums.push(found),
                 DeclarationEntry::Insert(insert) => database.initial.push(insert),
                 DeclarationEntry::WithoutEffect => {}

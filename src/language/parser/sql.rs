@@ -1,10 +1,12 @@
 //! Parser for SQL statements, a subset of PostgreSQL's.
 
 mod change;
+mod earlier_rows;
 mod foreign_key;
 mod from;
 mod migration;
 mod select;
+mod sequence;
 mod table;
 
 use super::at_select;
@@ -17,7 +19,8 @@ use crate::language::lexer::{Token, TokenKind};
 use crate::model::sql::Isolation;
 
 pub use change::insert;
-pub use migration::{Migration, migration};
+pub(crate) use migration::session_setting;
+pub use migration::{Migration, is_at_migration, migration};
 pub use select::select;
 pub use table::{Created, create, skip_statement, table};
 

@@ -10,6 +10,7 @@ use crate::base::sorting::SharedSort;
 use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
 use crate::language::lexer::{Token, TokenKind};
 use crate::language::lines::{ObjectKind, ScriptObject, SourceLine};
+use crate::language::parser::session_setting;
 use crate::model::program::settings::{LeftOutPart, Omission};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -172,6 +173,9 @@ impl<'t> Script<'_, 't> {
         let code = code.map_or(tokens, |(_, code)| code);
         let is_quoted = |token: &Token<'_>| matches!(token.kind, TokenKind::Text(_) | TokenKind::Quoted(_));
         let words = Vec::from_iter(code.iter().map(|token| if is_quoted(token) { "" } else { token.text }));
+        if session_setting(&words).is_some() {
+            return false;
+        }
 
         let changes_other = is_at(code, 0, "alter")
             && (is_at(code, 1, OTHER_OBJECTS) || is_at(code, 1, "index"))

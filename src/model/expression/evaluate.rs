@@ -1,7 +1,7 @@
 //! Evaluation of expressions by PostgreSQL's rules.
 //!
-//! Types are checked at evaluation (PostgreSQL checks them when it plans the statement). Integers have 64 bits until they are cast
-//! or stored. A quoted literal takes the type of the other operand (`id = '5'`), as PostgreSQL's literals of unknown type do; no
+//! Types are checked at evaluation (PostgreSQL checks them when it plans the statement). Integers have 64 bits; the compiler
+//! casts the result of two `int`s. A quoted literal takes the type of the other operand (`id = '5'`), as PostgreSQL's literals of unknown type do; no
 //! other text is converted to a number implicitly. `and` and `or` stop at the first operand that decides the result.
 
 mod arguments;
@@ -9,21 +9,21 @@ mod arithmetic;
 mod array;
 mod cast;
 mod declared_type;
-mod exact;
 mod function;
 mod json;
 mod json_order;
+mod json_tree;
+mod number;
 mod sql_function;
 mod typed_function;
 
 pub(crate) use array::array_items;
 pub(crate) use cast::{cast, parse_interval, type_name};
 pub(crate) use declared_type::normal_uuid;
-pub(crate) use exact::{PLACES, constant_places};
 pub use function::aggregate;
 pub(crate) use json::{is_json, looks_like_json};
 
-use super::{ErrorClass, Expr, Failure, Function, Operator, Scope, SqlType};
+use super::{ErrorClass, Expr, Failure, Operator, Scope, SqlType};
 use crate::base::limits;
 use crate::base::value::{Name, Row, Value};
 use std::cmp::Ordering;
@@ -96,15 +96,7 @@ fn value_of(expr: &Expr, scope: &dyn Scope) -> Result<Value, Failure> {
             _ => return Err(several_rows()),
         },
         Expr::Cast(of, SqlType::Timestamptz) if !is_quoted(of) => cast::to_instant(&evaluate(of, scope)?)?,
-        Expr::Cast(of, kind @ (SqlType::Int | SqlType::BigInt)) => {
-            cast(&exact::computed(of, scope)?.rounded(0), *kind)?
-        }
         Expr::Cast(of, kind) => cast(&evaluate(of, scope)?, *kind)?,
-        Expr::Call(function @ (Function::Round | Function::Floor | Function::Ceiling), arguments)
-            if let [number] = &arguments[..] =>
-        {
-            exact::whole(*function, exact::computed(number, scope)?)?
-        }
         Expr::Call(function, arguments) => function::call(*function, arguments, scope)?,
         Expr::Aggregate(kind, of) => function::aggregate_of_list(*kind, of.as_deref(), scope)?,
         Expr::EmptyList => Value::List(Default::default()),
@@ -210,13 +202,14 @@ fn binary(operator: Operator, left: &Expr, right: &Expr, scope: &dyn Scope) -> R
         Operator::Greater => Ordering::is_gt,
         Operator::GreaterOrEqual => Ordering::is_ge,
         Operator::Concatenate => return arithmetic::concatenate(&evaluate(left, scope)?, &evaluate(right, scope)?),
-        _ => return Ok(exact::binary(operator, left, right, scope)?.value),
+        _ => {
+            let (l, r) = (evaluate(left, scope)?, evaluate(right, scope)?);
+            let (l, r) = typed_literals(left, l, right, r, arithmetic::literal_like)?;
+            return arithmetic::compute(operator, &l, &r);
+        }
     };
-    let (l, r) = (exact::computed(left, scope)?, exact::computed(right, scope)?);
-    if let Some(order) = l.exact_order(&r) {
-        return Ok(Value::Bool(holds(order)));
-    }
-    let (l, r) = typed_literals(left, l.value, right, r.value, cast::literal_like)?;
+    let (l, r) = (evaluate(left, scope)?, evaluate(right, scope)?);
+    let (l, r) = typed_literals(left, l, right, r, cast::literal_like)?;
     Ok(unknown_or(compare(operator, &l, &r)?.map(holds)))
 }
 
@@ -253,10 +246,7 @@ fn compare(operator: Operator, left: &Value, right: &Value) -> Result<Option<Ord
         | (Time(_), Time(_))
         | (Interval(_), Interval(_))
         | (Receipt { .. }, Receipt { .. }) => Ok(Some(left.cmp(right))),
-        (Int(_) | Numeric(_), Int(_) | Numeric(_)) => {
-            let thousandths = |value: &Value| arithmetic::thousandths(value).unwrap_or_default();
-            Ok(Some(thousandths(left).cmp(&thousandths(right))))
-        }
+        (Int(_) | Numeric(_), Int(_) | Numeric(_)) => Ok(Some(left.as_decimal().cmp(&right.as_decimal()))),
         _ => Err(no_operator(operator, left, right)),
     }
 }

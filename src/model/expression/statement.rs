@@ -46,12 +46,21 @@ pub struct Select {
     pub join: Option<Rc<Join>>,
     pub items: Items,
     pub filter: Option<Expr>,
+    pub groups: Option<Groups>,
     /// `row_number()`: their values are further columns of the row.
     pub windows: Vec<Window>,
     pub order_by: Vec<OrderBy>,
     pub limit: Option<Expr>,
     pub offset: Option<Expr>,
     pub lock: Option<RowLock>,
+}
+
+/// `group by` and `having`. The items and the order of their select are computed for each group.
+#[derive(Clone, Debug, PartialEq, Hash)]
+pub struct Groups {
+    /// Without keys there is one group, also if it has no rows.
+    pub keys: Vec<Expr>,
+    pub having: Option<Expr>,
 }
 
 /// Table of a select that reads none.
@@ -123,7 +132,7 @@ pub struct Window {
 pub struct Items {
     pub names: Rc<[Name]>,
     pub exprs: Vec<Expr>,
-    /// True if an item has an aggregate: then there is exactly one result row.
+    /// True if an item has an aggregate, and there are no [`Groups`]: then there is exactly one result row.
     pub aggregates: bool,
 }
 

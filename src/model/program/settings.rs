@@ -42,18 +42,6 @@ pub struct Settings {
     pub(crate) chance_decisions: BTreeSet<(u16, Pc)>,
     pub(crate) down_parts: Vec<SkippedDownPart>,
     pub(crate) left_out: Vec<LeftOutPart>,
-    pub(crate) cut_numbers: Vec<CutNumber>,
-}
-
-/// A literal or a formula that can have more decimal places than a value, and is not rounded.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct CutNumber {
-    pub line: u32,
-    /// As it is written.
-    pub formula: String,
-    pub is_literal: bool,
-    /// `round` exists only there.
-    pub is_in_sql: bool,
 }
 
 /// A place behind `allow differences in`. It raises no doubt; promises about it still count.

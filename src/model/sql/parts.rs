@@ -15,7 +15,21 @@ impl Select {
             window.partition_by.iter().chain(order_by)
         });
         let all = items.chain(&self.filter).chain(order_by).chain(limits);
-        all.chain(windows).chain(conditions(&self.join))
+        all.chain(windows)
+            .chain(self.group_exprs())
+            .chain(conditions(&self.join))
+    }
+
+    /// The keys of `group by`, and the condition of `having`.
+    pub(crate) fn group_exprs(&self) -> impl Iterator<Item = &Expr> {
+        self.groups
+            .iter()
+            .flat_map(|groups| groups.keys.iter().chain(&groups.having))
+    }
+
+    /// True if a row of its result stands for many rows: it has aggregates or groups.
+    pub(crate) fn folds_rows(&self) -> bool {
+        self.items.aggregates || self.groups.is_some()
     }
 
     /// The selects directly inside: those of its expressions, then those of `from`.

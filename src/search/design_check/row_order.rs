@@ -116,7 +116,7 @@ impl WrittenSelect<'_> {
 
 /// The tables whose order of rows becomes that of the result. A select that only reads other selects passes their order on.
 fn unordered_tables(select: &Select) -> Vec<u16> {
-    if !select.order_by.is_empty() || select.items.aggregates {
+    if !select.order_by.is_empty() || select.folds_rows() {
         return Vec::new();
     }
     if select.first_table().is_some() {

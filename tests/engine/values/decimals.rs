@@ -1,22 +1,6 @@
-//! Numbers with more decimal places than a value has.
+//! Decimal numbers in whole scenarios.
 
 use super::{doubted_lines, example, logged, verdict};
-use crate::texts::{command, swept};
-
-/// The statement is in line 7.
-fn with_statement(statement: &str) -> String {
-    format!(
-        "scenario s
-database db
-  table fees (id int, amount numeric(10,2), rate numeric(6,4), share numeric, cents int)
-  insert into fees (id, amount, rate, cents) values (1, 49, 0.5, 4900)
-service Billing on db
-  at 1s
-    {statement}
-promise at most 9 db.fees
-"
-    )
-}
 
 #[test]
 fn a_fee_is_stored_as_postgresql_stores_it() {
@@ -26,61 +10,67 @@ fn a_fee_is_stored_as_postgresql_stores_it() {
 }
 
 #[test]
-fn a_number_that_loses_digits_is_a_doubt() {
-    for statement in [
-        "update fees set rate = 0.0125",
-        "update fees set rate = '0.0125'",
-        "update fees set rate = -0.0125",
-        "update fees set share = amount / 11",
-        "update fees set share = amount * rate",
-        "update fees set amount = case when id = 1 then amount * 0.0125 else 0 end",
-        "insert into fees (id, amount) select 2, amount / 11 from fees where id = 1",
-        "part = select round(amount / 11, 4) as part from fees",
-        "total = select round(sum(amount * 0.0125), 2) from fees",
-        "late = select now() + 0.0005 * interval '1 hour'",
-    ] {
+fn no_digit_of_money_is_lost() {
+    for name in ["four-places", "overflow", "power", "sum-cents"] {
         assert_eq!(
-            doubted_lines(&with_statement(statement), "spelling"),
-            [7],
-            "{statement}"
-        );
-    }
-}
-
-#[test]
-fn an_exact_or_rounded_number_is_no_doubt() {
-    for statement in [
-        "update fees set amount = amount * rate / 3",
-        "update fees set cents = amount / 11",
-        "update fees set share = round(amount / 11, 2) + (amount * 0.0125)::numeric(10,2)",
-        "update fees set share = cents / 100.0 + amount / 2 + amount * 1.5 + 1000 * 0.0125 + 0.50000",
-        "update fees set id = 2 where amount * 0.0125 > 0.6",
-        "late = select now() + power(1.5, id) / 7 * interval '1 second', extract(epoch from now()) / 60 from fees",
-    ] {
-        assert_eq!(
-            doubted_lines(&with_statement(statement), "spelling"),
+            doubted_lines(&example(&format!("../sql/{name}")), "spelling"),
             [0; 0],
-            "{statement}"
+            "{name}"
         );
     }
 }
 
-#[test]
-fn the_advice_of_the_doubt_gives_the_right_value() {
-    let sweep = swept(&with_statement("update fees set share = amount / 11")).to_string();
-    assert!(sweep.contains("`round(amount / 11, 2)`"), "{sweep}");
-    let cured = "update fees set share = round(amount / 11, 2)\n    call log (line = (select share from fees))";
-    assert_eq!(logged(&with_statement(cured)), ["4.45"]);
+fn logged_value(formula: &str) -> Vec<String> {
+    logged(&format!(
+        "scenario s\ndatabase db\n  table t (id int)\nservice S on db\n  at 1s call log (line = (select {formula}))"
+    ))
 }
 
 #[test]
-fn a_design_that_fails_gets_a_note() {
-    let text = with_statement("update fees set rate = 0.0125") + "promise no db.fees where rate * 10000 <> 125\n";
-    for verb in ["run", "sweep", "check"] {
-        let (status, out) = command(&[verb], &text);
-        assert!(
-            status != 0 && out.contains("`0.0125` in line 7 loses digits"),
-            "{verb}: {out}"
-        );
+fn places_beyond_the_precision_are_rounded_and_a_larger_whole_part_is_an_error() {
+    assert_eq!(
+        logged_value("0.00000000000001 * 0.0000000000000066"),
+        ["0.0000000000000000000000000001"]
+    );
+    assert_eq!(logged_value("'1e20'::numeric * 10"), ["1000000000000000000000"]);
+    for formula in [
+        "'1e20'::numeric * '1e20'::numeric",
+        "'1e40'::numeric",
+        "power(10.0, 40)",
+        "exp(100.0)",
+    ] {
+        assert_eq!(logged_value(formula), [""; 0], "{formula}");
     }
+}
+
+#[test]
+fn a_sum_of_bigints_still_matches_a_whole_number() {
+    let text = "scenario s
+database db
+  table lines (cents bigint)
+  table totals (cents int primary key)
+  insert into lines values (3), (4)
+broker b
+  queue sums
+service S on db
+  at 1s publish sums (id = (select sum(cents) from lines))
+  receive sums as m
+    insert into totals values (:m.id) on conflict do nothing
+    ack m
+promise one db.totals for each b.sums matching effect.cents = cause.id
+promise value (select sum(cents) from lines) = 7
+";
+    assert_eq!(verdict(text), "healthy");
+}
+
+#[test]
+fn thousands_of_groups_are_counted() {
+    let text = "scenario s
+database db
+  table lines (account int)
+service S on db
+  at 1s
+    with recursive n (i) as (select 1 union all select i + 1 from n where i < 3000) insert into lines select i / 2 from n
+    call log (line = (select count(*) from (select account from lines group by account having count(*) = 2) pairs))";
+    assert_eq!(logged(text), ["1499"]);
 }

@@ -1,17 +1,9 @@
 //! Migrations and queries as they are pasted.
 
 use super::{example, logged, verdict};
-use crate::texts::{command, replaced};
+use crate::texts::replaced;
 use crashpoint::base::texts::Language;
 use crashpoint::language::parse;
-
-#[test]
-fn an_unlogged_table_gets_a_note() {
-    for verb in ["run", "check"] {
-        let (status, out) = command(&[verb], &example("migrations"));
-        assert!(status == 0 && out.contains("the table pods keeps its rows"), "{out}");
-    }
-}
 
 #[test]
 fn a_refused_routine_is_one_error_that_names_the_import() {

@@ -7,6 +7,7 @@ mod declared_types;
 mod json;
 mod left_out;
 mod migrations;
+mod scripts;
 mod skipped_lines;
 mod uuids;
 

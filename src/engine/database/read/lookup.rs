@@ -7,7 +7,7 @@ use super::conditions::{collect_conditions, collect_equalities, is_index_conditi
 use super::{RowQuery, SnapshotReader};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Row, Value};
-use crate::engine::database::index::{Index, key_of};
+use crate::engine::database::index::Index;
 use crate::engine::database::table::StoredTable;
 use crate::model::expression::{Expr, Scope, SqlType, cast, evaluate};
 use crate::model::sql::OrderBy;
@@ -80,7 +80,7 @@ impl SnapshotReader<'_> {
         collect_equalities(filter?, &mut equalities);
         let (unique, index, values) = full_indexes(table)
             .find_map(|(unique, index)| Some((unique, index, self.values_for(index, &equalities, outer)?)))?;
-        let Some(key) = key_of(values) else {
+        let Some(key) = index.key_of(values) else {
             // No value equals null.
             return Some((Access::Nothing, Vec::new()));
         };

@@ -145,20 +145,15 @@ impl Executor<'_> {
             Default::Null => Ok(Value::Null),
             Default::Expr(expr) => store::assign(column, expr, evaluate(expr, &self.reader.rowless_scope(self.scope))?),
             Default::Serial => {
-                let sequence = self
-                    .database
-                    .table(table)
-                    .and_then(|found| found.sequences.get(position))
-                    .copied();
-                let next = store::next_of_sequence(schema, column, sequence.unwrap_or(0))?;
+                let (table, position) = column.sequence.shared_with.unwrap_or((table, position));
+                let stored = self.database.table(table);
+                let drawn = stored.and_then(|found| found.sequences.get(position).copied());
+                let next = store::next_of_sequence(schema, column, drawn.unwrap_or(0))?;
                 // A migration can have changed the type of the column.
                 let typed = store::assign(column, &Expr::Default, Value::Int(next));
-                let last = self
-                    .database
-                    .table_mut(table)
-                    .and_then(|found| found.sequences.get_mut(position));
-                if let Some(last) = last {
-                    *last = next;
+                let stored = self.database.table_mut(table);
+                if let Some(drawn) = stored.and_then(|found| found.sequences.get_mut(position)) {
+                    *drawn += 1;
                 }
                 typed
             }

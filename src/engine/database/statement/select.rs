@@ -12,7 +12,7 @@ impl Executor<'_> {
     /// Locks rows in the order of the select until its limit is reached. Skipped and deleted rows, and rows that match no longer, do
     /// not count. A row that has changed since the snapshot keeps its position.
     pub(super) fn select_and_lock(&mut self, select: &Select) -> Result<Vec<Row>, Interruption> {
-        if select.items.aggregates {
+        if select.folds_rows() {
             let detail = "FOR UPDATE is not allowed with aggregate functions";
             return Err(Failure::new(ErrorClass::Error, detail).into());
         }

@@ -2,7 +2,7 @@
 
 use crate::base::value::{Row, Value};
 use crate::model::expression::{ErrorClass, Expr, Failure, SqlType, cast, type_name};
-use crate::model::sql::{Column, TableSchema};
+use crate::model::sql::{Column, Sequence, TableSchema};
 use std::rc::Rc;
 
 /// Converts a value to the column's type. As in PostgreSQL a quoted literal is read as that type, and any value can be stored as
@@ -38,8 +38,11 @@ pub(super) fn assign(column: &Column, expr: &Expr, value: Value) -> Result<Value
 }
 
 /// Makes the row, with each value in the form of its declared type, or fails with a not-null violation.
-pub(super) fn row(schema: &TableSchema, mut values: Vec<Value>) -> Result<Row, Failure> {
-    schema.give_stored_forms(&mut values);
+pub(super) fn row(schema: &TableSchema, values: Vec<Value>) -> Result<Row, Failure> {
+    let stored = values.into_iter().zip(&schema.columns);
+    let values = stored
+        .map(|(value, column)| column.stored(value))
+        .collect::<Result<Vec<Value>, Failure>>()?;
 
     let missing = schema
         .columns
@@ -68,14 +71,16 @@ fn is_not_null(schema: &TableSchema, position: usize, column: &Column) -> bool {
     column.not_null || column.default == crate::model::sql::Default::Serial || in_primary_key()
 }
 
-/// The value after `last` in a column's sequence.
-pub(super) fn next_of_sequence(schema: &TableSchema, column: &Column, last: i64) -> Result<i64, Failure> {
+/// The value of a column's sequence that follows so many earlier ones.
+pub(super) fn next_of_sequence(schema: &TableSchema, column: &Column, drawn: i64) -> Result<i64, Failure> {
     let largest = if column.kind == SqlType::Int {
         i64::from(i32::MAX)
     } else {
         i64::MAX
     };
-    match last.checked_add(1).filter(|next| *next <= largest) {
+    let Sequence { first, step, .. } = column.sequence;
+    let next = drawn.checked_mul(step).and_then(|distance| distance.checked_add(first));
+    match next.filter(|next| *next <= largest) {
         Some(next) => Ok(next),
         None => Err(Failure::new(
             ErrorClass::Error,

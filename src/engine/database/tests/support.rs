@@ -27,6 +27,7 @@ fn column(name: &str, kind: SqlType, not_null: bool, default: Default) -> Column
         line: 1,
         detail: crate::model::expression::TypeDetail::Plain,
         stored_form: None,
+        sequence: crate::model::sql::Sequence::FROM_ONE,
         enum_type: None,
         default,
     }
@@ -127,6 +128,7 @@ pub fn from(table: u16, columns: &[u16]) -> Select {
         join: None,
         items: items(columns),
         filter: None,
+        groups: None,
         windows: Vec::new(),
         order_by: Vec::new(),
         limit: None,

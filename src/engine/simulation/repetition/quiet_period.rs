@@ -192,7 +192,10 @@ fn totalled_in_subqueries(statement: &Statement) -> Vec<u16> {
         open.extend(select.selects());
         for item in &select.items.exprs {
             item.visit(&mut |part| {
-                if matches!(part, Expr::Aggregate(Aggregate::Count | Aggregate::Sum, _)) {
+                if matches!(
+                    part,
+                    Expr::Aggregate(Aggregate::Count | Aggregate::Sum | Aggregate::Average, _)
+                ) {
                     tables.extend(select.tables());
                 }
             });

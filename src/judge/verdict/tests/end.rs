@@ -19,6 +19,7 @@ fn seven() -> PromiseKind {
         join: None,
         items,
         filter: None,
+        groups: None,
         windows: Vec::new(),
         order_by: Vec::new(),
         limit: None,

@@ -204,6 +204,7 @@ fn table(name: &str, columns: &[&str]) -> TableSchema {
                 line: 1,
                 detail: crate::model::expression::TypeDetail::Plain,
                 stored_form: None,
+                sequence: crate::model::sql::Sequence::FROM_ONE,
                 enum_type: None,
                 default: ColumnDefault::Null,
             })

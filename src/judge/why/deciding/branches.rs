@@ -212,7 +212,7 @@ impl<'a> TraceQuery<'a> {
         let ((table, access), look, who) = (TableAccess::of(request)?, (read.instance, name), step.0);
         let has_failed = |id| self.failure(id).is_some() && self.error_class(id) != Some(ErrorClass::Duplicate);
         // The one row of an aggregate is no row of the table, and an offset hides rows that match.
-        let counts = matches!(request.sql()?.1, Statement::Select(own) if own.items.aggregates || own.offset.is_some());
+        let counts = matches!(request.sql()?.1, Statement::Select(own) if own.folds_rows() || own.offset.is_some());
         let is_empty = read.event.is_none_or(|event| self.rows(event) == Some(0));
         let found = (!counts && !read.event.is_some_and(has_failed)).then(|| self.found_by(read))?;
         if found.is_empty() && access != TableAccess::Inserts || is_empty && access == TableAccess::Changes {

@@ -1,4 +1,4 @@
-//! Prepares the operands of `=` and `in` where equal values can have different texts: JSON and uuids.
+//! Prepares the operands of `=` and `in` where equal values can have different texts: JSON, uuids and `citext`.
 
 use super::super::types::Type;
 use super::json::{self, are_json};
@@ -14,6 +14,28 @@ pub fn normalise_all(value: &mut Typed, others: &mut [Typed]) {
         others.iter_mut().for_each(|other| json::normalise(&mut other.expr));
     } else {
         spell_alike(value, others);
+        ignore_case(value, others);
+    }
+}
+
+/// A value in one spelling for all that are equal to it.
+pub fn comparable(value: Typed) -> Expr {
+    match value.kind {
+        Type::Json => Function::NormalJson.call(vec![value.expr]),
+        Type::CaseFree => Function::Lower.call(vec![value.expr]),
+        _ => value.expr,
+    }
+}
+
+/// Makes all operands lower case if one is `citext`. As in PostgreSQL, a column or a cast of the type `text` keeps them from that.
+pub fn ignore_case(value: &mut Typed, others: &mut [Typed]) {
+    let operands = || others.iter().chain([&*value]);
+    let is_plain_text =
+        |own: &Typed| own.kind == Type::Text && matches!(own.expr, Expr::Column { .. } | Expr::Cast(..));
+    if operands().any(|own| own.kind == Type::CaseFree) && !operands().any(is_plain_text) {
+        for operand in others.iter_mut().chain([value]) {
+            operand.expr = Function::Lower.call(vec![operand.expr.clone()]);
+        }
     }
 }
 
@@ -52,6 +74,9 @@ pub fn membership(mut item: Typed, mut list: Typed) -> Typed {
     if matches!(list.kind, Type::List(_)) && are_json(&item, &listed) {
         json::normalise(&mut item.expr);
         json::normalise(&mut list.expr);
+    } else if item.kind == Type::CaseFree {
+        item.expr = Function::Lower.call(vec![item.expr]);
+        list.expr = Function::Lower.call(vec![Function::ToArray.call(vec![list.expr])]);
     } else if item.kind == Type::Uuid {
         list.expr = Function::NormalUuids.call(vec![list.expr]);
     } else {

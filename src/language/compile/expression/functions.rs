@@ -82,6 +82,7 @@ impl Compiler<'_> {
                 | Function::Epoch
                 | Function::MakeInterval
                 | Function::Round
+                | Function::Truncate
                 | Function::Floor
                 | Function::Ceiling
                 | Function::Absolute
@@ -130,7 +131,8 @@ impl Compiler<'_> {
                 | Function::JoinedArrays
                 | Function::NormalUuid
                 | Function::NormalUuids
-                | Function::Rounded,
+                | Function::StoredJson
+                | Function::Fitted,
                 _,
             ) => return self.report(name.span, Problem::NotInSql(format!("{}()", name.text))),
         };
@@ -154,9 +156,10 @@ impl Compiler<'_> {
         let mut values: Vec<Typed> = arguments.iter().map(|argument| self.any(argument)).collect();
         let is_literal = |value: &&Typed| matches!(value.expr, Expr::Literal(Value::Text(_)));
         let others = values.iter().filter(|value| !is_literal(value));
-        let common = others.fold(Type::Nothing, |known, value| known.join(&value.kind));
+        let common = others.fold(Type::Nothing, |known, value| known.common(&value.kind));
         for (value, place) in values.iter_mut().zip(arguments) {
             self.adapt(value, &common, place.span);
+            value.widen(&common);
             if !value.kind.fits(&common) {
                 let problem = Problem::WrongType {
                     wanted: common.name(),
@@ -183,22 +186,20 @@ impl Compiler<'_> {
         if state != Some(Aggregates::Allowed) {
             return self.report(span, Problem::AggregateHere);
         }
-        if let Some(groups) = self.groups() {
-            return self.aggregate_of_group(&groups, kind, argument, span);
-        }
         self.set_aggregates(Aggregates::Inside);
-        let argument = argument.map(|argument| (self.any(argument), argument.span));
+        let mut argument = argument.map(|argument| (self.any(argument), argument.span));
         self.set_aggregates(Aggregates::Allowed);
         self.aggregated = true;
-        let result = match (kind, &argument) {
-            (Aggregate::Count, _) | (_, None) => Type::Int,
-            (_, Some((value, _))) => value.kind.clone(),
+        let result = match (kind, argument.as_ref().map(|(value, _)| &value.kind)) {
+            (Aggregate::Count, _) | (_, None) | (Aggregate::Sum, Some(Type::Int)) => Type::BigInt,
+            (Aggregate::Sum | Aggregate::Average, Some(of)) if of.is_whole() => Type::Numeric,
+            (_, Some(of)) => of.clone(),
         };
-        if let (Aggregate::Sum, Some((value, place))) = (kind, &argument)
-            && !matches!(
-                value.kind,
-                Type::Int | Type::Numeric | Type::Interval | Type::Any | Type::Nothing
-            )
+        argument.iter_mut().for_each(|(value, _)| value.widen(&result));
+        if let (Aggregate::Sum | Aggregate::Average, Some((value, place))) = (kind, &argument)
+            && value.kind.is_known()
+            && !value.kind.is_number()
+            && value.kind != Type::Interval
         {
             let problem = Problem::WrongType {
                 wanted: "int",

@@ -70,7 +70,7 @@ pub fn field_value(value: Typed) -> Expr {
             let kind = Expr::Cast(Box::new(Expr::Literal(Value::Null)), items);
             Function::NestedJson.call(vec![Function::ArrayAsJson.call(vec![value.expr, kind])])
         }
-        Type::Text | Type::Uuid | Type::Label(_) => Expr::Cast(Box::new(value.expr), SqlType::Text),
+        Type::Text | Type::Uuid | Type::CaseFree | Type::Label(_) => Expr::Cast(Box::new(value.expr), SqlType::Text),
         _ => value.expr,
     }
 }

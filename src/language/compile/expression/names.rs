@@ -236,7 +236,7 @@ impl Compiler<'_> {
                     Expr::Literal(Value::Int(i64::from(number))),
                     Expr::Column { depth, column },
                 ];
-                return Some(typed(Expr::Call(Function::RowXmin, arguments), Type::Int));
+                return Some(typed(Expr::Call(Function::RowXmin, arguments), Type::BigInt));
             }
         }
         None

@@ -7,14 +7,14 @@ use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, ExpressionKind, TypeDetail};
 use crate::language::diagnostics::{Problem, Span};
 use crate::model::expression::{Expr, Operator, SqlType};
-use crate::model::program::Relation;
 
-/// A sort key: JSON and the values of an enum have the order of their type.
+/// A sort key: JSON, `citext` and the values of an enum have the order of their type.
 pub fn in_order_of(key: Typed) -> Expr {
-    if key.kind == Type::Json {
-        return json::sort_key(key.expr);
+    match key.kind {
+        Type::Json => json::sort_key(key.expr),
+        Type::CaseFree => equality::comparable(key),
+        _ => enums::position(key.expr, key.kind.enum_order()),
     }
-    enums::position(key.expr, key.kind.enum_order())
 }
 
 fn in_common_order(left: &Typed, right: &Typed) -> (Expr, Expr) {
@@ -25,6 +25,17 @@ fn in_common_order(left: &Typed, right: &Typed) -> (Expr, Expr) {
     let kind = left.kind.enum_type().or(right.kind.enum_type());
     let kind = kind.or_else(|| enums::common_order([left, right].into_iter()));
     operands.map(|operand| enums::position(operand, kind)).into()
+}
+
+/// True for a sum or a product of `int`s that must fit 32 bits. A variable of the program counts as a `bigint`.
+fn can_overflow(result: &Expr) -> bool {
+    let mut has_variable = false;
+    result.visit(&mut |part| has_variable |= matches!(part, Expr::Parameter(_)));
+    let grows = matches!(
+        result,
+        Expr::Binary(Operator::Add | Operator::Subtract | Operator::Multiply, ..)
+    );
+    grows && !has_variable
 }
 
 impl Compiler<'_> {
@@ -52,7 +63,7 @@ impl Compiler<'_> {
         let value = self.any(operand);
         if !matches!(
             value.kind,
-            Type::Int | Type::Numeric | Type::Interval | Type::Any | Type::Nothing
+            Type::Int | Type::BigInt | Type::Numeric | Type::Interval | Type::Any | Type::Nothing
         ) {
             let problem = Problem::Operator {
                 operator: "-",
@@ -101,16 +112,19 @@ impl Compiler<'_> {
             equality::normalise_all(&mut a, std::slice::from_mut(&mut b));
         } else if operators::is_comparison(operator) {
             equality::spell_alike(&mut a, std::slice::from_mut(&mut b));
+            equality::ignore_case(&mut a, std::slice::from_mut(&mut b));
             (a.expr, b.expr) = in_common_order(&a, &b);
         }
-        typed(Expr::Binary(operator, Box::new(a.expr), Box::new(b.expr)), kind)
+        let are_ints = a.kind == Type::Int && b.kind == Type::Int;
+        let result = Expr::Binary(operator, Box::new(a.expr), Box::new(b.expr));
+        match are_ints && self.sql.is_some() && can_overflow(&result) {
+            true => typed(Expr::Cast(Box::new(result), SqlType::Int), kind),
+            false => typed(result, kind),
+        }
     }
 
     /// Converts a quoted literal to the type that its context requires, as PostgreSQL does.
     pub fn adapt(&mut self, value: &mut Typed, wanted: &Type, span: Span) {
-        if *wanted == Type::Numeric && value.kind == Type::UntypedText && self.read_long_literal(value, span) {
-            return;
-        }
         let Expr::Literal(Value::Text(text)) = &value.expr else {
             return;
         };
@@ -126,7 +140,7 @@ impl Compiler<'_> {
         }
         if !matches!(
             wanted,
-            Type::Int | Type::Numeric | Type::Bool | Type::Interval | Type::Time
+            Type::Int | Type::BigInt | Type::Numeric | Type::Bool | Type::Interval | Type::Time
         ) {
             return;
         }
@@ -143,15 +157,16 @@ impl Compiler<'_> {
     }
 
     /// A value assigned to a column. As in PostgreSQL, every scalar converts to text.
-    pub fn stored(&mut self, expression: &Expression, relation: Relation, column: &Name, kind: SqlType) -> Expr {
+    pub fn stored(&mut self, expression: &Expression, column: &Name, kind: SqlType) -> Expr {
         let mut value = self.any(expression);
         let wanted = Type::from(kind);
         self.adapt(&mut value, &wanted, expression.span);
-        let places = match wanted {
-            Type::Int => Some(0),
-            _ => self.symbols.declared.scale(relation, column),
-        };
-        value.expr = self.rounded_for_column(expression, value.expr, places);
+        // The column checks the range itself.
+        if let (Expr::Cast(result, SqlType::Int), ExpressionKind::Binary(..), SqlType::Int) =
+            (&value.expr, &*expression.node, kind)
+        {
+            return (**result).clone();
+        }
         if value.kind.fits(&wanted) {
             return value.expr;
         }
@@ -173,7 +188,7 @@ impl Compiler<'_> {
         self.fitted(value, wanted, expression.span).expr
     }
 
-    pub(super) fn fitted(&mut self, mut value: Typed, wanted: &Type, span: Span) -> Typed {
+    pub fn fitted(&mut self, mut value: Typed, wanted: &Type, span: Span) -> Typed {
         self.adapt(&mut value, wanted, span);
         if value.kind.fits(wanted) {
             return value;
@@ -271,7 +286,8 @@ impl Compiler<'_> {
     ) -> Typed {
         let plain = self.cast(operand, kind, span);
         match (detail, self.symbols.declared.form(&plain.expr, detail)) {
-            (TypeDetail::Json, _) => typed(plain.expr, Type::Json),
+            (TypeDetail::Json { .. }, stored) => typed(stored.unwrap_or(plain.expr), Type::Json),
+            (TypeDetail::CaseFree, _) => typed(plain.expr, Type::CaseFree),
             (TypeDetail::Uuid, Some(uuid)) => typed(uuid, Type::Uuid),
             (_, Some(number)) => typed(number, plain.kind),
             (_, None) => plain,

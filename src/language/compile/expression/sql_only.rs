@@ -27,8 +27,11 @@ impl Compiler<'_> {
         }
         match (name.text.to_ascii_lowercase().as_str(), arguments) {
             ("mod", [dividend, divisor]) => return Some(self.binary(Operator::Modulo, dividend, divisor, name.span)),
-            ("mod", _) | ("round", [_, _, _, ..]) => return Some(self.argument_count(name, 2, arguments.len())),
-            ("round", [number, places]) => return Some(self.round_to_places(number, places)),
+            ("mod", _) | ("round" | "trunc", [_, _, _, ..]) => {
+                return Some(self.argument_count(name, 2, arguments.len()));
+            }
+            ("round", [number, places]) => return Some(self.to_places(Function::Round, number, places)),
+            ("trunc", [number, places]) => return Some(self.to_places(Function::Truncate, number, places)),
             _ => {}
         }
         if let Some(signature) = signatures::sql_function(&name.text) {
@@ -43,10 +46,12 @@ impl Compiler<'_> {
         Some(self.report(name.span, Problem::NotInSql(format!("{}()", name.text))))
     }
 
-    fn round_to_places(&mut self, number: &Expression, places: &Expression) -> Typed {
-        let number = Expr::Cast(Box::new(self.argument(number, Kind::Numeric).expr), SqlType::Numeric);
-        let places = self.wanted(places, &Type::Int);
-        typed(Function::Rounded.call(vec![number, places]), Type::Numeric)
+    fn to_places(&mut self, function: Function, number: &Expression, places: &Expression) -> Typed {
+        let arguments = vec![
+            self.argument(number, Kind::Numeric).expr,
+            self.wanted(places, &Type::Int),
+        ];
+        typed(function.call(arguments), Type::Numeric)
     }
 
     fn call_by_signature(&mut self, signature: &Signature, name: &Ident, arguments: &[Expression]) -> Typed {
@@ -66,6 +71,9 @@ impl Compiler<'_> {
                     .zip(kinds)
                     .map(|(argument, kind)| self.argument(argument, *kind));
                 let (exprs, types): (Vec<Expr>, Vec<Type>) = values.map(|value| (value.expr, value.kind)).unzip();
+                if signature.function == Function::Like && types.first() == Some(&Type::CaseFree) {
+                    return typed(Function::ILike.call(exprs), Type::Bool);
+                }
                 (
                     exprs,
                     arrays::result(signature.function, &types).unwrap_or(usual.wanted()),
@@ -159,14 +167,11 @@ impl Compiler<'_> {
         order_by: &[(Expression, bool)],
         span: Span,
     ) -> Typed {
-        if self.groups().is_some() {
-            return self.report(span, Problem::NotInSql("row_number() with group by".to_owned()));
-        }
         let level = self.sql.as_ref().and_then(|sql| sql.levels.last().cloned());
         let (Some(level), true) = (level, self.in_items) else {
             return self.report(
                 span,
-                Problem::NotInSql("row_number() outside the items of a select".to_owned()),
+                Problem::NotInSql("row_number() with group by, or outside the items of a select".to_owned()),
             );
         };
         let partition_by = partition_by.iter().map(|key| in_order_of(self.any(key))).collect();
@@ -187,7 +192,7 @@ impl Compiler<'_> {
         });
         let position = usize::from(level.width) + level.sources.len() + number;
         let column = u16::try_from(position).unwrap_or(u16::MAX);
-        typed(Expr::Column { depth: 0, column }, Type::Int)
+        typed(Expr::Column { depth: 0, column }, Type::BigInt)
     }
 
     /// A value assigned to a column of another type that PostgreSQL converts.
@@ -195,10 +200,10 @@ impl Compiler<'_> {
         let converts = matches!(
             (&value.kind, kind),
             (
-                Type::Int | Type::Numeric | Type::Bool | Type::Time | Type::Interval,
+                Type::Int | Type::BigInt | Type::Numeric | Type::Bool | Type::Time | Type::Interval,
                 SqlType::Text
             ) | (Type::Numeric, SqlType::Int | SqlType::BigInt)
-                | (Type::Int, SqlType::Numeric)
+                | (Type::Int | Type::BigInt, SqlType::Numeric)
         );
         converts.then(|| Expr::Cast(Box::new(value.expr), kind))
     }

@@ -8,7 +8,6 @@ use crate::base::value::Name;
 use crate::language::ast::{self, Expression, ExpressionKind, Ident};
 use crate::language::diagnostics::{NameKind, Problem, Span};
 use crate::model::expression::{Expr, SqlType};
-use crate::model::program::Relation;
 use crate::model::sql::{ConflictUpdate, Delete, Insert, OnConflict, Statement, Update};
 use std::rc::Rc;
 
@@ -36,8 +35,7 @@ impl Compiler<'_> {
         let Some(column) = column.cloned() else {
             return self.any(value).expr;
         };
-        let relation = Relation::Table { database, table };
-        let mut stored = typed(self.stored(value, relation, &column.name, column.kind), Type::Text);
+        let mut stored = typed(self.stored(value, &column.name, column.kind), Type::Text);
         if column.enum_type.is_some() {
             self.adapt(&mut stored, &type_of(&column), value.span);
         }

@@ -8,8 +8,8 @@ use super::super::types::{RowShape, Type};
 use super::from::FromParts;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{self, Expression, ExpressionKind, Ident, SelectItem};
-use crate::language::diagnostics::{NameKind, Problem, Span};
-use crate::model::expression::{Aggregate, Expr, Operator};
+use crate::language::diagnostics::{Mistake, NameKind, Problem, Span};
+use crate::model::expression::{Aggregate, Expr, Operator, SqlType};
 use crate::model::sql::{Items, OrderBy, RowLock, RowSource, Select};
 use std::rc::Rc;
 
@@ -45,8 +45,7 @@ impl Compiler<'_> {
         let filter = select.filter.as_ref().map(|filter| self.condition(filter));
         self.in_items = true;
         let order_by = self.order_by(select, &items, &shape);
-        let limit = select.limit.as_ref().map(|limit| self.wanted(limit, &Type::Int));
-        let offset = select.offset.as_ref().map(|offset| self.wanted(offset, &Type::Int));
+        let (limit, offset) = self.limit_and_offset(select);
         self.sql = before;
         self.in_items = in_items;
         let windows = std::mem::replace(&mut self.windows, outer_windows);
@@ -60,6 +59,7 @@ impl Compiler<'_> {
             join,
             items,
             filter,
+            groups: None,
             windows,
             order_by,
             limit,
@@ -67,6 +67,25 @@ impl Compiler<'_> {
             lock,
         };
         Some((select, shape))
+    }
+
+    /// As in PostgreSQL, a decimal number is rounded.
+    pub(super) fn limit_and_offset(&mut self, select: &ast::SelectSyntax) -> (Option<Expr>, Option<Expr>) {
+        let mut count = |written: &Expression| match self.any(written) {
+            value if value.kind == Type::Numeric => Expr::Cast(Box::new(value.expr), SqlType::BigInt),
+            value => self.fitted(value, &Type::Int, written.span).expr,
+        };
+        (select.limit.as_ref().map(&mut count), select.offset.as_ref().map(count))
+    }
+
+    /// A key that names no item of its select, so that a number is an error.
+    pub(super) fn key_without_position(&mut self, clause: &'static str, key: &Expression) -> Typed {
+        match *key.node {
+            ExpressionKind::Literal(Value::Int(position)) => {
+                self.report(key.span, Problem::Mistake(Mistake::NoItemAt { clause, position }))
+            }
+            _ => self.any(key),
+        }
     }
 
     /// Marks the rows that a lock is for.
@@ -83,7 +102,7 @@ impl Compiler<'_> {
             if let RowSource::Select(select) = &mut part.rows
                 && part.locked
                 && let Some(select) = Rc::get_mut(select)
-                && !select.items.aggregates
+                && !select.folds_rows()
             {
                 select.lock = select.lock.or(Some(lock.lock));
             }
@@ -121,12 +140,23 @@ impl Compiler<'_> {
                 }
             }
         }
-        self.any(key)
+        self.key_without_position("order by", key)
     }
 
     /// A select list or `returning` clause, in the scope of its rows.
     pub(super) fn items(&mut self, items: &[SelectItem], span: Span) -> (Items, RowShape) {
         let (aggregated, bare) = (std::mem::take(&mut self.aggregated), std::mem::take(&mut self.bare));
+        let (mut items, shape) = self.items_in_groups(items, span);
+        items.aggregates = std::mem::replace(&mut self.aggregated, aggregated);
+        let found = std::mem::replace(&mut self.bare, bare);
+        if let Some(column) = found.first().filter(|_| items.aggregates) {
+            self.report(column.span, Problem::Ungrouped(column.text.clone()));
+        }
+        (items, shape)
+    }
+
+    /// The same, where columns may stand beside aggregates.
+    pub(super) fn items_in_groups(&mut self, items: &[SelectItem], span: Span) -> (Items, RowShape) {
         self.set_aggregates(Aggregates::Allowed);
         let mut names = Vec::new();
         let mut values: Vec<Typed> = Vec::new();
@@ -175,11 +205,6 @@ impl Compiler<'_> {
             }
         }
         self.set_aggregates(Aggregates::Refused);
-        let aggregates = std::mem::replace(&mut self.aggregated, aggregated);
-        let found = std::mem::replace(&mut self.bare, bare);
-        if let Some(column) = found.first().filter(|_| aggregates) {
-            self.report(column.span, Problem::Ungrouped(column.text.clone()));
-        }
         let shape = names
             .iter()
             .cloned()
@@ -188,7 +213,7 @@ impl Compiler<'_> {
         let items = Items {
             names: names.into(),
             exprs: values.into_iter().map(|value| value.expr).collect(),
-            aggregates,
+            aggregates: false,
         };
         (items, shape)
     }

@@ -1,6 +1,6 @@
 //! `union`, and the recursion of `with recursive`.
 
-use super::super::expression::{Compiler, NamedRows};
+use super::super::expression::{Compiler, NamedRows, typed};
 use super::super::types::Type;
 use super::from::SourceShape;
 use crate::base::value::Name;
@@ -14,11 +14,12 @@ impl Compiler<'_> {
     pub(super) fn union(&mut self, database: u16, union: &UnionSyntax) -> Option<(RowSource, SourceShape)> {
         let recursive = self.recursive.take();
         let (last, first) = union.selects.split_last()?;
-        let (mut selects, mut shape) = (Vec::new(), SourceShape::new());
+        let (mut selects, mut shapes, mut shape) = (Vec::new(), Vec::new(), SourceShape::new());
         for select in first {
             let (compiled, own) = self.select(database, select)?;
             shape = self.common_shape(shape, &own, select.span);
             selects.push(Rc::new(compiled));
+            shapes.push(own);
         }
         let outer = self.with.len();
         if let Some((name, columns)) = recursive.filter(|_| !first.is_empty()) {
@@ -33,6 +34,10 @@ impl Compiler<'_> {
         shape = self.common_shape(shape, &own, last.span);
         let recursive = compiled.reads_working_table();
         selects.push(Rc::new(compiled));
+        shapes.push(own);
+        for (select, own) in selects.iter_mut().zip(&shapes) {
+            widen_items(Rc::make_mut(select), own, &shape);
+        }
         let union = Union {
             selects,
             all: union.all,
@@ -60,7 +65,7 @@ impl Compiler<'_> {
                 };
                 self.report(span, problem);
             }
-            let kind = one.join(other);
+            let kind = one.common(other);
             (name, kind)
         });
         common.collect()
@@ -75,6 +80,15 @@ impl Compiler<'_> {
         for ((name, _), column) in shape.iter_mut().zip(names) {
             *name = column.text.clone();
         }
+    }
+}
+
+/// Gives the items of one select the common types of its union.
+fn widen_items(select: &mut Select, own: &[(Name, Type)], common: &[(Name, Type)]) {
+    for (item, ((_, kind), (_, common))) in select.items.exprs.iter_mut().zip(own.iter().zip(common)) {
+        let mut value = typed(item.clone(), kind.clone());
+        value.widen(common);
+        *item = value.expr;
     }
 }
 

@@ -23,7 +23,7 @@ impl Compiler<'_> {
         self.sql = outer;
         let columns = arrays.iter().map(|(_, kind)| (Name::from("unnest"), Type::from(*kind)));
         let shape = columns
-            .chain(counts.then(|| (Name::from("ordinality"), Type::Int)))
+            .chain(counts.then(|| (Name::from("ordinality"), Type::BigInt)))
             .collect();
         (RowSource::Unnest(arrays), shape)
     }

@@ -9,7 +9,7 @@ use crate::language::ast::{self, Expression, Ident, Qualified, StatementKindSynt
 use crate::language::diagnostics::{NameKind, Problem, Span};
 use crate::model::expression::Expr;
 use crate::model::program::product::Clause;
-use crate::model::program::{Instruction, Relation, Request};
+use crate::model::program::{Instruction, Request};
 
 impl ServiceCompiler<'_> {
     pub(super) fn sql(&mut self, statement: &StatementSyntax, into: Option<&Ident>, sql: &ast::SqlSyntax) {
@@ -206,10 +206,8 @@ impl ServiceCompiler<'_> {
                     .push(unknown(NameKind::Field, name, record.names.to_vec()));
                 continue;
             };
-            let party = Relation::Outside(index);
-            let stored = |compiler: &mut Compiler<'_>| {
-                typed(compiler.stored(value, party, &column.name, column.kind), Type::Any)
-            };
+            let stored =
+                |compiler: &mut Compiler<'_>| typed(compiler.stored(value, &column.name, column.kind), Type::Any);
             *place = self.after_selects(&stored).expr;
         }
         Some(Request::CallOutside {

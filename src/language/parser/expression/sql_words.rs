@@ -8,7 +8,7 @@ use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::{Diagnostic, Problem, Span};
 use crate::language::lexer::TokenKind;
 use crate::language::parser::{at_select, sub_select};
-use crate::model::expression::{Function, Operator, PLACES, SqlType, cast};
+use crate::model::expression::{Function, Operator, SqlType, cast};
 
 fn refused(span: Span, words: &str) -> Box<Diagnostic> {
     Box::new(Diagnostic::new(span, Problem::NotInSql(words.to_owned())))
@@ -136,7 +136,7 @@ fn not_distinct(cursor: &Cursor<'_>, left: &Expression, right: Expression) -> Pa
     binary(cursor, Operator::Or, both, equal)
 }
 
-/// A literal, which may be a number with decimal places: the lexer gives its parts. One with more places than a value is a cast of its digits.
+/// A literal, which may be a number with decimal places: the lexer gives its parts.
 pub fn with_decimals(cursor: &mut Cursor<'_>, start: Span, whole: Value) -> Parsed<Expression> {
     let part = cursor
         .peek_second()
@@ -144,7 +144,6 @@ pub fn with_decimals(cursor: &mut Cursor<'_>, start: Span, whole: Value) -> Pars
     let (Value::Int(number), Some(part), true) = (&whole, part, cursor.at_symbol(".") && cursor.in_sql()) else {
         return node(cursor, start, 1, ExpressionKind::Literal(whole));
     };
-    let is_long = part.text.trim_end_matches('0').len() > PLACES as usize;
     let digits = Value::text(format!("{number}.{}", part.text));
     cursor.symbol(".");
     cursor.int()?;
@@ -152,11 +151,7 @@ pub fn with_decimals(cursor: &mut Cursor<'_>, start: Span, whole: Value) -> Pars
     let Ok(value) = cast(&digits, SqlType::Numeric) else {
         return Err(Box::new(Diagnostic::new(cursor.last_span(), Problem::NumberTooLarge)));
     };
-    if !is_long {
-        return node(cursor, start, 1, ExpressionKind::Literal(value));
-    }
-    let digits = node(cursor, start, 1, ExpressionKind::Literal(digits))?;
-    node(cursor, start, 1, ExpressionKind::Cast(digits, SqlType::Numeric))
+    node(cursor, start, 1, ExpressionKind::Literal(value))
 }
 
 /// The type `bit(64)`: its number of bits.

@@ -7,7 +7,7 @@ use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::nearest;
 use crate::language::lexer::TokenKind;
 use crate::language::parser::sql_names::qualified;
-use crate::model::expression::{Operator, PLACES, SqlType};
+use crate::model::expression::{Operator, SqlType};
 
 /// A type as it is written.
 pub struct TypeName {
@@ -127,9 +127,14 @@ pub fn type_name(cursor: &mut Cursor<'_>) -> Parsed<TypeName> {
         *kind
     } else if let Some((name, kind)) = OTHER_TYPES.iter().find(|(words, _)| cursor.sql_words(words)) {
         match *name {
-            "json" | "jsonb" => detail = TypeDetail::Json,
+            "json" | "jsonb" => {
+                detail = TypeDetail::Json {
+                    is_binary: *name == "jsonb",
+                }
+            }
+            "citext" => detail = TypeDetail::CaseFree,
             "uuid" => detail = TypeDetail::Uuid,
-            "numeric" | "decimal" => detail = scale(cursor).map_or(TypeDetail::Plain, TypeDetail::Scale),
+            "numeric" | "decimal" => detail = precision(cursor).unwrap_or(TypeDetail::Plain),
             "smallint" | "int2" => limit = Some(TypeLimit::SmallInt),
             "varchar" | "character varying" | "character" | "char" => {
                 let characters = cursor.peek_second().map(|token| token.kind.clone());
@@ -160,17 +165,17 @@ pub fn type_name(cursor: &mut Cursor<'_>) -> Parsed<TypeName> {
     })
 }
 
-/// The decimal places of `(10, 2)` or `(10)`, if that comes next and has no more places than a value.
-fn scale(cursor: &Cursor<'_>) -> Option<i64> {
-    let kind = |distance| cursor.peek_at(distance).map(|token| &token.kind);
-    match [kind(0)?, kind(1)?, kind(2)?] {
-        [TokenKind::Symbol("("), TokenKind::Int(_), TokenKind::Symbol(")")] => Some(0),
-        [TokenKind::Symbol("("), TokenKind::Int(_), TokenKind::Symbol(",")] => match kind(3)? {
-            TokenKind::Int(places) if *places <= i64::from(PLACES) => Some(*places),
-            _ => None,
-        },
-        _ => None,
-    }
+/// `(10)`, `(10, 2)` or `(10, -2)`, if that comes next.
+fn precision(cursor: &Cursor<'_>) -> Option<TypeDetail> {
+    use TokenKind::{Int, Symbol};
+    let next = Vec::from_iter((0..5).map_while(|distance| Some(&cursor.peek_at(distance)?.kind)));
+    let (digits, places) = match next[..] {
+        [Symbol("("), Int(digits), Symbol(")"), ..] => (*digits, 0),
+        [Symbol("("), Int(digits), Symbol(","), Int(places), ..] => (*digits, *places),
+        [Symbol("("), Int(digits), Symbol(","), Symbol("-"), Int(places)] => (*digits, -places),
+        _ => return None,
+    };
+    Some(TypeDetail::Decimal { digits, places })
 }
 
 fn enum_name(cursor: &mut Cursor<'_>) -> Parsed<Ident> {

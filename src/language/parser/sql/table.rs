@@ -3,13 +3,14 @@
 use super::foreign_key::references;
 use super::select::filter;
 use super::semicolon;
+use super::sequence::{self, SequenceOptions};
 use crate::language::ast::{
-    CheckRule, CheckSyntax, ColumnSyntax, EnumSyntax, Expression, ExpressionKind, Ident, IndexSyntax, TableSyntax,
-    TableUnique, TypeDetail,
+    CheckRule, CheckSyntax, ColumnSyntax, EnumSyntax, Expression, ExpressionKind, Ident, IndexSyntax, Numbering,
+    TableSyntax, TableUnique, TypeDetail, constraint_name as constraint_name_of,
 };
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::{COMPUTED_COLUMN, TokenClass};
-use crate::language::lexer::TokenKind;
+use crate::language::lexer::{Token, TokenKind};
 use crate::language::parser::expression::{TypeName, expression, type_name};
 use crate::language::parser::once;
 use crate::language::parser::sql_names::{columns, qualified};
@@ -19,7 +20,7 @@ use crate::model::expression::SqlType;
 /// A `create` statement.
 pub enum Created {
     Table(TableSyntax),
-    Index(IndexSyntax),
+    Index(NewIndex),
     Enum(EnumSyntax),
 }
 
@@ -62,7 +63,7 @@ fn created_table(cursor: &mut Cursor<'_>, is_unlogged: bool) -> Parsed<TableSynt
 }
 
 /// Statements of a migration that change no result.
-const WITHOUT_EFFECT: [&str; 14] = [
+const WITHOUT_EFFECT: [&str; 11] = [
     "analyze",
     "create database",
     "drop extension",
@@ -70,13 +71,10 @@ const WITHOUT_EFFECT: [&str; 14] = [
     "drop function",
     "drop trigger",
     "drop type if exists",
-    "alter sequence",
     "create schema",
     "create extension",
-    "create sequence",
     "comment on",
     "grant",
-    "drop table if exists",
 ];
 
 /// Consumes a statement that changes no result, if one comes next.
@@ -86,6 +84,7 @@ pub fn skip_statement(cursor: &mut Cursor<'_>) -> bool {
     let found = is_word && (declares_partition(cursor) || WITHOUT_EFFECT.iter().any(|words| cursor.sql_words(words)));
     if found {
         cursor.skip_rest();
+        cursor.sql_symbol(";");
     }
     cursor.set_sql(before);
     found
@@ -156,8 +155,7 @@ pub(super) fn entry(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<
 
 /// `constraint NAME`.
 fn constraint_name(cursor: &mut Cursor<'_>) -> Parsed<Option<Ident>> {
-    let is_name =
-        |token: &crate::language::lexer::Token<'_>| matches!(token.kind, TokenKind::Word | TokenKind::Quoted(_));
+    let is_name = |token: &Token<'_>| matches!(token.kind, TokenKind::Word | TokenKind::Quoted(_));
     let names = cursor.at_word("constraint") && cursor.peek_second().is_some_and(is_name);
     match names && cursor.sql_eat("constraint") {
         true => cursor.name().map(Some),
@@ -207,12 +205,35 @@ fn constraint(cursor: &mut Cursor<'_>, primary: bool, name: Option<Ident>) -> Pa
 /// After `check`.
 fn check(cursor: &mut Cursor<'_>, table: &mut TableSyntax, name: Option<Ident>, column: Option<&Ident>) -> Parsed<()> {
     cursor.require_symbol("(")?;
+    let words = words_of_item(cursor);
     let condition = expression(cursor)?;
     cursor.require_symbol(")")?;
     cursor.sql_words("no inherit");
-    let rule = CheckRule::Check(name, column.cloned());
+    // PostgreSQL names a check after its column, if it has only one.
+    let names = table.columns.iter().map(|column| &column.name);
+    let read = Vec::from_iter(names.filter(|name| words.contains(&name.text.to_lowercase())));
+    let only = read.first().copied().filter(|_| read.len() == 1);
+    let rule = CheckRule::Check(name, column.or(only).cloned());
     table.checks.push(CheckSyntax { condition, rule });
     Ok(())
+}
+
+/// The tokens up to the next comma, semicolon or closing parenthesis of this level.
+pub(super) fn tokens_of_item<'t>(cursor: &Cursor<'t>) -> Vec<Token<'t>> {
+    let mut depth = 0;
+    let is_inside = |token: &&Token<'_>| {
+        depth += i32::from(token.is_symbol("(") || token.is_symbol("["));
+        depth -= i32::from(token.is_symbol(")") || token.is_symbol("]"));
+        depth > 0 || depth == 0 && !token.is_symbol(",") && !token.is_symbol(";")
+    };
+    let ahead = (0..).map_while(|distance| cursor.peek_at(distance));
+    ahead.take_while(is_inside).cloned().collect()
+}
+
+/// Their texts, in lower case and without the quotes of a name.
+pub(super) fn words_of_item(cursor: &Cursor<'_>) -> Vec<String> {
+    let tokens = tokens_of_item(cursor);
+    Vec::from_iter(tokens.iter().map(|token| token.text.trim_matches('"').to_lowercase()))
 }
 
 fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
@@ -251,8 +272,8 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
             once("default", &mut default, cursor, expression)?;
         } else if cursor.sql_eat("check") {
             check(cursor, table, constraint, Some(&name))?;
-        } else if identity(cursor) {
-            (column.serial, column.not_null) = (true, true);
+        } else if let Some(options) = identity(cursor)? {
+            column.set_identity(&options);
         } else if cursor.at_word("generated") {
             return Err(refused(cursor, COMPUTED_COLUMN));
         } else if cursor.sql_eat("references") {
@@ -271,12 +292,16 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
 }
 
 /// Consumes `generated … as identity`, if it comes next.
-pub(super) fn identity(cursor: &mut Cursor<'_>) -> bool {
-    let found = cursor.sql_eat("generated always as identity") || cursor.sql_eat("generated by default as identity");
-    if found {
-        cursor.skip_parentheses();
+pub(super) fn identity(cursor: &mut Cursor<'_>) -> Parsed<Option<SequenceOptions>> {
+    if !cursor.sql_eat("generated always as identity") && !cursor.sql_eat("generated by default as identity") {
+        return Ok(None);
     }
-    found
+    if !cursor.sql_symbol("(") {
+        return Ok(Some(SequenceOptions::default()));
+    }
+    let options = SequenceOptions::read(cursor)?;
+    cursor.require_symbol(")")?;
+    Ok(Some(options))
 }
 
 impl ColumnSyntax {
@@ -287,6 +312,8 @@ impl ColumnSyntax {
             kind: SqlType::Int,
             enum_type: None,
             serial: false,
+            sequence: None,
+            numbering: Numbering::FROM_ONE,
             not_null: false,
             default: None,
         }
@@ -299,19 +326,26 @@ impl ColumnSyntax {
         self.enum_type = written.enum_type.filter(|_| !is_array);
     }
 
+    pub(super) fn set_identity(&mut self, options: &SequenceOptions) {
+        (self.serial, self.not_null) = (true, true);
+        (self.sequence, self.numbering) = (options.name.clone(), options.numbering());
+    }
+
     /// A default from a sequence makes a serial column.
     pub(super) fn set_default(&mut self, default: Option<Expression>) {
-        let called = default.as_ref().map(|value| &*value.node);
-        self.serial =
-            matches!(called, Some(ExpressionKind::Call(name, _)) if name.text.eq_ignore_ascii_case("nextval"));
+        let drawn = default.as_ref().and_then(|value| match &*value.node {
+            ExpressionKind::Call(name, arguments) if name.text.eq_ignore_ascii_case("nextval") => arguments.first(),
+            _ => None,
+        });
+        (self.serial, self.sequence) = (drawn.is_some(), drawn.and_then(sequence::named_by));
         self.default = default.filter(|_| !self.serial);
     }
 }
 
 /// After `create index`. Only a unique index can change a result.
-fn index(cursor: &mut Cursor<'_>, is_unique: bool) -> Parsed<IndexSyntax> {
+fn index(cursor: &mut Cursor<'_>, is_unique: bool) -> Parsed<NewIndex> {
     cursor.sql_words("concurrently");
-    cursor.sql_eat("if not exists");
+    let may_exist = cursor.sql_eat("if not exists");
     let name = match cursor.at_word("on") {
         true => None,
         false => Some(cursor.name()?),
@@ -327,7 +361,7 @@ fn index(cursor: &mut Cursor<'_>, is_unique: bool) -> Parsed<IndexSyntax> {
     if cursor.sql_eat("using") {
         cursor.name()?;
     }
-    let mut unique = None;
+    let (mut unique, columns) = (None, first_names_in_parentheses(cursor));
     if is_unique {
         cursor.require_symbol("(")?;
         unique = Some(TableUnique {
@@ -352,7 +386,54 @@ fn index(cursor: &mut Cursor<'_>, is_unique: bool) -> Parsed<IndexSyntax> {
     if let Some(unique) = &mut unique {
         unique.filter = filter;
     }
-    Ok(IndexSyntax { table, unique, name })
+    Ok(NewIndex {
+        usual_name: constraint_name_of(&table.name.text, &columns, "idx"),
+        index: IndexSyntax { table, unique, name },
+        may_exist,
+    })
+}
+
+/// The name with which each item in the next parentheses begins.
+fn first_names_in_parentheses(cursor: &Cursor<'_>) -> Vec<Ident> {
+    let tokens = tokens_of_item(cursor);
+    let list = tokens.split(|token| token.is_symbol(")")).next().unwrap_or_default();
+    let firsts = list
+        .windows(2)
+        .filter(|pair| pair[0].is_symbol("(") || pair[0].is_symbol(","));
+    Vec::from_iter(firsts.map(|pair| Ident::new(pair[1].text.trim_matches('"'), pair[1].span)))
+}
+
+/// `create index`.
+pub struct NewIndex {
+    index: IndexSyntax,
+    /// The name that PostgreSQL gives it if the text has none.
+    usual_name: String,
+    may_exist: bool,
+}
+
+impl NewIndex {
+    pub fn add_to(mut self, indexes: &mut Vec<IndexSyntax>) {
+        let is_taken = |name: &str| {
+            let mut known = indexes.iter().flat_map(|index| &index.name);
+            known.any(|known| known.text.eq_ignore_ascii_case(name))
+        };
+        match &self.index.name {
+            Some(name) if self.may_exist && is_taken(&name.text) => return,
+            Some(_) => {}
+            None => {
+                let numbered = (1..).map(|number| format!("{}{number}", self.usual_name));
+                let free = [self.usual_name.clone()]
+                    .into_iter()
+                    .chain(numbered)
+                    .find(|name| !is_taken(name));
+                self.index.name = free.map(|name| Ident::new(&name, self.index.table.name.span));
+            }
+        }
+        if let Some(unique) = &mut self.index.unique {
+            unique.name.clone_from(&self.index.name);
+        }
+        indexes.push(self.index);
+    }
 }
 
 fn index_columns(cursor: &mut Cursor<'_>) -> Parsed<Vec<Ident>> {

@@ -1,8 +1,8 @@
 //! `+`, `-`, `*`, `/`, `%`, unary minus and `||`. An overflow is an error.
 
-use super::cast::{self, rounded_quotient, type_name};
-use super::{error, no_operator};
-use crate::base::value::Value;
+use super::cast::{self, type_name};
+use super::{error, no_operator, number};
+use crate::base::value::{Decimal, Millis, Value};
 use crate::model::expression::{Failure, Operator};
 
 /// A quoted literal becomes a number next to a number, and an interval next to an instant or an interval.
@@ -30,43 +30,28 @@ pub(super) fn compute(operator: Operator, left: &Value, right: &Value) -> Result
         (Operator::Multiply, Interval(a), Int(b)) | (Operator::Multiply, Int(a), Interval(b)) => {
             (a.checked_mul(*b).map(Interval), "interval")
         }
-        (Operator::Divide | Operator::Modulo, _, Int(0) | Numeric(0)) => return Err(error("division by zero")),
-        (Operator::Divide, Int(a), Int(b)) => (a.checked_div(*b).map(Int), "bigint"),
-        (Operator::Modulo, Int(a), Int(b)) => (a.checked_rem(*b).map(Int), "bigint"),
-        (Operator::Multiply, Interval(a), Numeric(b)) | (Operator::Multiply, Numeric(b), Interval(a)) => (
-            rounded_quotient(i128::from(*a) * i128::from(*b), 1000).map(Interval),
-            "interval",
-        ),
-        (Operator::Divide, Interval(a), Int(_) | Numeric(_)) => {
-            let by = i128::from(thousandths(right).unwrap_or(1));
-            (rounded_quotient(i128::from(*a) * 1000, by).map(Interval), "interval")
+        (Operator::Divide | Operator::Modulo, _, _) if right.as_decimal() == Some(Decimal::ZERO) => {
+            return Err(error("division by zero"));
         }
-        (_, Int(_) | Numeric(_), Int(_) | Numeric(_)) => match (thousandths(left), thousandths(right)) {
-            (Some(a), Some(b)) => (decimal(operator, a, b).map(Numeric), "numeric"),
-            _ => (None, "numeric"),
-        },
+        (Operator::Divide, Int(a), Int(b)) => (a.checked_div(*b).map(Int), "bigint"),
+        (Operator::Modulo, Int(a), Int(b)) => (Some(Int(a.wrapping_rem(*b))), "bigint"),
+        (Operator::Multiply, Interval(span), factor @ Numeric(_))
+        | (Operator::Multiply, factor @ Numeric(_), Interval(span)) => (times(factor, *span).map(Interval), "interval"),
+        (Operator::Divide, Interval(span), _) if let Some(divisor) = right.as_decimal() => {
+            let part = Decimal::from(*span).checked_div(divisor);
+            (part.and_then(number::whole).map(Interval), "interval")
+        }
+        _ if let (Some(a), Some(b)) = (left.as_decimal(), right.as_decimal()) => {
+            return number::value(number::compute(operator, a, b));
+        }
         _ => return Err(no_operator(operator, left, right)),
     };
     result.ok_or_else(|| error(format!("{range} out of range")))
 }
 
-/// A number in thousandths; `None` for other values and on an overflow.
-pub(super) fn thousandths(value: &Value) -> Option<i64> {
-    match value {
-        Value::Int(n) => n.checked_mul(1000),
-        Value::Numeric(thousandths) => Some(*thousandths),
-        _ => None,
-    }
-}
-
-fn decimal(operator: Operator, a: i64, b: i64) -> Option<i64> {
-    match operator {
-        Operator::Add => a.checked_add(b),
-        Operator::Subtract => a.checked_sub(b),
-        Operator::Multiply => rounded_quotient(i128::from(a) * i128::from(b), 1000),
-        Operator::Divide => rounded_quotient(i128::from(a) * 1000, i128::from(b)),
-        _ => a.checked_rem(b),
-    }
+/// A multiple of a duration, in whole milliseconds. `None` for a factor that is no number, and on an overflow.
+pub(super) fn times(factor: &Value, span: Millis) -> Option<Millis> {
+    number::whole(factor.as_decimal()?.checked_mul(span.into())?)
 }
 
 pub(super) fn negate(value: &Value) -> Result<Value, Failure> {
@@ -76,7 +61,7 @@ pub(super) fn negate(value: &Value) -> Result<Value, Failure> {
             .checked_neg()
             .map(Value::Int)
             .ok_or_else(|| error("bigint out of range")),
-        Value::Numeric(thousandths) => Ok(Value::Numeric(-thousandths)),
+        Value::Numeric(_) => compute(Operator::Subtract, &Value::Int(0), value),
         Value::Interval(span) => match span.checked_neg() {
             Some(span) => Ok(Value::Interval(span)),
             None => Err(error("interval out of range")),

@@ -1,6 +1,6 @@
 //! Casts (`x::int`), types of quoted literals, type names in messages.
 
-use super::error;
+use super::{error, number};
 use crate::base::value::{Duration, Millis, Value};
 use crate::model::expression::{Failure, SqlType};
 
@@ -46,14 +46,11 @@ pub(crate) fn cast(value: &Value, kind: SqlType) -> Result<Value, Failure> {
         | (Value::Time(_), SqlType::Timestamptz)
         | (Value::Interval(_), SqlType::Interval)
         | (Value::Numeric(_), SqlType::Numeric) => Ok(value.clone()),
-        (Value::Int(n), SqlType::Numeric) => match n.checked_mul(1000) {
-            Some(thousandths) => Ok(Value::Numeric(thousandths)),
-            None => Err(error("numeric out of range")),
+        (Value::Int(n), SqlType::Numeric) => Ok(Value::Numeric((*n).into())),
+        (Value::Numeric(n), SqlType::Int | SqlType::BigInt) => match number::whole(*n) {
+            Some(whole) => cast(&Value::Int(whole), kind),
+            None => Err(error(format!("{} out of range", kind.name()))),
         },
-        (Value::Numeric(n), SqlType::Int | SqlType::BigInt) => {
-            let rounded = rounded_quotient(i128::from(*n), 1000).unwrap_or_default();
-            cast(&Value::Int(rounded), kind)
-        }
         (Value::Int(n), SqlType::Int) => match i32::try_from(*n) {
             Ok(_) => Ok(value.clone()),
             Err(_) => Err(error("integer out of range")),
@@ -105,7 +102,8 @@ fn parse(text: &str, kind: SqlType) -> Result<Value, Failure> {
         SqlType::Text => Some(Value::text(text)),
         SqlType::Boolean => parse_boolean(trimmed).map(Value::Bool),
         SqlType::Interval => parse_interval(trimmed).map(Value::Interval),
-        SqlType::Numeric => parse_decimal(trimmed).map(Value::Numeric),
+        SqlType::Numeric if number::is_written_number(trimmed) => return number::value(number::parse(trimmed)),
+        SqlType::Numeric => None,
         // Virtual time has no calendar, so no date is an instant.
         SqlType::Timestamptz => None,
     };
@@ -138,13 +136,6 @@ fn parse_number(text: &str, trimmed: &str, kind: SqlType) -> Result<Value, Failu
             kind.name()
         ))),
     }
-}
-
-/// Thousandths. Further digits are cut off, so that a later rounding to fewer places is right.
-fn parse_decimal(text: &str) -> Option<i64> {
-    let end = text.find('.').map_or(text.len(), |point| point + ".000".len());
-    let (read, rest) = text.split_at_checked(end).unwrap_or((text, ""));
-    scaled(read, 1000).filter(|_| rest.bytes().all(|digit| digit.is_ascii_digit()))
 }
 
 /// Accepts 1, 0, and any unambiguous prefix of true, false, yes, no, on, off.
@@ -237,15 +228,4 @@ fn scaled(number: &str, unit: Millis) -> Option<Millis> {
     let part = read(fraction)?.checked_mul(unit)? / fraction_scale;
     let span = read(whole)?.checked_mul(unit)?.checked_add(part)?;
     Some(if negative { -span } else { span })
-}
-
-/// The quotient, rounded half away from zero.
-pub(super) fn rounded_quotient(value: i128, by: i128) -> Option<i64> {
-    let half = by.abs() / 2;
-    let rounded = if (value < 0) == (by < 0) {
-        (value.abs() + half) / by.abs()
-    } else {
-        -((value.abs() + half) / by.abs())
-    };
-    i64::try_from(rounded).ok()
 }

@@ -1,7 +1,6 @@
-//! The form that a declared type gives its values: the spelling of a uuid, the decimal places of a number.
+//! The form that a declared type gives its values: the spelling of a uuid or of `jsonb`, the decimal places of a number.
 
-use super::exact::Computed;
-use super::{array, first_field};
+use super::{array, first_field, json, number};
 use crate::base::value::Value;
 use crate::model::expression::{Failure, StoredForm};
 use std::rc::Rc;
@@ -43,10 +42,12 @@ pub(super) fn uuids(all: &Value) -> Result<Value, Failure> {
 }
 
 impl StoredForm {
-    pub(crate) fn of(self, value: &Value) -> Value {
-        match self {
-            StoredForm::Rounded(places) => Computed::from(value.clone()).rounded(places),
-            StoredForm::Uuid => uuid(value),
+    pub(crate) fn of(self, value: &Value) -> Result<Value, Failure> {
+        match (self, value) {
+            (StoredForm::Decimal { digits, places }, Value::Numeric(number)) => number::fitted(*number, digits, places),
+            (StoredForm::Decimal { .. }, _) => Ok(value.clone()),
+            (StoredForm::Uuid, _) => Ok(uuid(value)),
+            (StoredForm::Jsonb, _) => Ok(json::as_stored(value)),
         }
     }
 }

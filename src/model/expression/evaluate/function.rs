@@ -1,9 +1,9 @@
 //! Functions and aggregates.
 
 use super::arguments::{count, no_function, values_of};
-use super::{error, evaluate};
+use super::{arithmetic, cast, error, evaluate};
 use crate::base::value::Value;
-use crate::model::expression::{Aggregate, Expr, Failure, Function, Scope, UUID_PREFIXES};
+use crate::model::expression::{Aggregate, Expr, Failure, Function, Operator, Scope, SqlType, UUID_PREFIXES};
 
 pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) -> Result<Value, Failure> {
     match function {
@@ -50,7 +50,8 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
         | Function::JoinedArrays
         | Function::NormalUuid
         | Function::NormalUuids
-        | Function::Rounded => super::typed_function::call(function, arguments, scope),
+        | Function::StoredJson
+        | Function::Fitted => super::typed_function::call(function, arguments, scope),
         other => super::sql_function::call(other, arguments, scope),
     }
 }
@@ -92,20 +93,15 @@ pub fn aggregate(kind: Aggregate, values: &[Value]) -> Result<Value, Failure> {
         Aggregate::Count => Ok(count(known().count())),
         Aggregate::Sum => known().try_fold(Value::Null, |sum, value| match (&sum, value) {
             (Value::Null, Value::Int(_) | Value::Interval(_) | Value::Numeric(_)) => Ok(value.clone()),
-            (Value::Numeric(a), Value::Numeric(b)) => match a.checked_add(*b) {
-                Some(sum) => Ok(Value::Numeric(sum)),
-                None => Err(error("numeric out of range")),
-            },
-            (Value::Int(a), Value::Int(b)) => match a.checked_add(*b) {
-                Some(sum) => Ok(Value::Int(sum)),
-                None => Err(error("bigint out of range")),
-            },
-            (Value::Interval(a), Value::Interval(b)) => match a.checked_add(*b) {
-                Some(sum) => Ok(Value::Interval(sum)),
-                None => Err(error("interval out of range")),
-            },
+            (_, Value::Int(_) | Value::Interval(_) | Value::Numeric(_)) => {
+                arithmetic::compute(Operator::Add, &sum, value)
+            }
             _ => Err(no_function("sum", std::slice::from_ref(value))),
         }),
+        Aggregate::Average => {
+            let count = cast(&count(known().count()), SqlType::Numeric)?;
+            arithmetic::compute(Operator::Divide, &aggregate(Aggregate::Sum, values)?, &count)
+        }
         Aggregate::Min => ordered("min", known()).map(|values| values.min().cloned().unwrap_or(Value::Null)),
         Aggregate::Max => ordered("max", known()).map(|values| values.max().cloned().unwrap_or(Value::Null)),
     }

@@ -1,14 +1,13 @@
 //! JSON, which is stored as a text. It is parsed only when an operator reads it, and written as PostgreSQL writes `jsonb`.
 
+use super::json_tree::{Fields, Json};
 use super::{arithmetic, array_items, error, type_name};
-use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
 use crate::model::expression::{Expr, Failure, Function, SqlType};
-use serde_json::Value as Json;
 
 /// `document -> key`.
 pub(super) fn part(document: &Value, key: &Value) -> Result<Value, Failure> {
-    Ok(find(document, key)?.map_or(Value::Null, |found| Value::text(written(&found))))
+    Ok(find(document, key)?.map_or(Value::Null, |found| Value::text(found.written())))
 }
 
 /// `document ->> key`.
@@ -16,7 +15,7 @@ pub(super) fn part_as_text(document: &Value, key: &Value) -> Result<Value, Failu
     Ok(match find(document, key)? {
         None | Some(Json::Null) => Value::Null,
         Some(Json::String(text)) => Value::text(text),
-        Some(other) => Value::text(written(&other)),
+        Some(other) => Value::text(other.written()),
     })
 }
 
@@ -46,24 +45,34 @@ fn find(document: &Value, key: &Value) -> Result<Option<Json>, Failure> {
 }
 
 pub(super) fn parsed(text: &str) -> Result<Json, Failure> {
-    serde_json::from_str(text).map_err(|_| error("invalid input syntax for type json"))
+    Json::parse(text).ok_or_else(|| error("invalid input syntax for type json"))
+}
+
+/// A value as `jsonb` gives it back. A placeholder that is no JSON stays as it is.
+pub(super) fn as_stored(value: &Value) -> Value {
+    match value {
+        Value::Text(text) if let Some(json) = Json::parse(text) => Value::text(json.written()),
+        other => other.clone(),
+    }
 }
 
 /// `jsonb_build_object`, with the values of its arguments.
 pub(super) fn object(arguments: &[Expr], values: &[Value]) -> Result<Value, Failure> {
-    let mut fields = serde_json::Map::new();
+    let mut fields = Fields::new();
     for (pair, exprs) in values.as_chunks::<2>().0.iter().zip(arguments.as_chunks::<2>().0) {
         if pair[0] == Value::Null {
             return Err(error("key must not be null"));
         }
         let value = match (exprs[1].as_call(), &pair[1]) {
             (Some((Function::NestedJson, _)), Value::Text(text)) if let Ok(json) = parsed(text) => json,
-            (_, Value::Text(text)) if matches!(exprs[1], Expr::Literal(_) | Expr::Cast(..)) => Json::from(&**text),
+            (_, Value::Text(text)) if matches!(exprs[1], Expr::Literal(_) | Expr::Cast(..)) => {
+                Json::String(text.to_string())
+            }
             (_, other) => converted(other),
         };
         fields.insert(pair[0].to_string(), value);
     }
-    Ok(Value::text(written(&Json::Object(fields))))
+    Ok(Value::text(Json::Object(fields).written()))
 }
 
 /// The JSON of an array whose items have this type.
@@ -73,11 +82,11 @@ pub(super) fn of_array(array: &Value, kind: SqlType) -> Result<Value, Failure> {
     }
 
     let item = |value: &Value| match value {
-        Value::Text(text) => Json::from(&**text),
+        Value::Text(text) => Json::String(text.to_string()),
         other => converted(other),
     };
     let items = array_items(array, kind)?.iter().map(item).collect();
-    Ok(Value::text(written(&Json::Array(items))))
+    Ok(Value::text(Json::Array(items).written()))
 }
 
 /// `left || right`. Of two objects, the right one's fields win; all other JSON becomes one array. A placeholder is joined as text.
@@ -90,7 +99,7 @@ pub(super) fn merged(left: &Value, right: &Value) -> Result<Value, Failure> {
         (Some(first), Some(last)) => Json::Array([first, last].into_iter().flat_map(items).collect()),
         _ => return arithmetic::concatenate(left, right),
     };
-    Ok(Value::text(written(&merged)))
+    Ok(Value::text(merged.written()))
 }
 
 fn operand(value: &Value) -> Option<Json> {
@@ -122,36 +131,14 @@ fn converted(value: &Value) -> Json {
     match value {
         Value::Null => Json::Null,
         Value::Bool(truth) => Json::Bool(*truth),
-        Value::Int(number) => Json::from(*number),
-        Value::Numeric(_) => parsed(&value.to_string()).unwrap_or_default(),
+        Value::Int(_) | Value::Numeric(_) => Json::Number(value.to_string()),
         Value::Text(text) if let Ok(json @ (Json::Object(_) | Json::Array(_))) = parsed(text) => json,
         Value::List(items) => Json::Array(items.iter().map(converted).collect()),
         Value::Row(row) => {
-            let mut fields = serde_json::Map::new();
+            let mut fields = Fields::new();
             fields.extend(row.fields().map(|(name, value)| (name.to_string(), converted(value))));
             Json::Object(fields)
         }
         other => Json::String(other.to_string()),
     }
-}
-
-/// `jsonb` has a space behind each comma and colon.
-pub(super) fn written(json: &Json) -> String {
-    match json {
-        Json::Array(items) => format!("[{}]", Vec::from_iter(items.iter().map(written)).join(", ")),
-        Json::Object(fields) => {
-            let pairs = in_stored_order(fields)
-                .into_iter()
-                .map(|(name, value)| format!("{}: {}", Json::from(name.as_str()), written(value)));
-            format!("{{{}}}", Vec::from_iter(pairs).join(", "))
-        }
-        scalar => scalar.to_string(),
-    }
-}
-
-/// `jsonb` has the shorter keys first.
-pub(super) fn in_stored_order(fields: &serde_json::Map<String, Json>) -> Vec<(&String, &Json)> {
-    let mut sorted = Vec::from_iter(fields);
-    sorted.sort_shared_by_key(|(name, _)| (name.len(), name.as_str()));
-    sorted
 }

@@ -1,9 +1,9 @@
 //! Equality and order of `jsonb`, as texts that are compared by their bytes. A placeholder that is no JSON is compared as it is written.
 
-use super::first_field;
-use super::json::{in_stored_order, parsed, written};
-use crate::base::value::Value;
-use serde_json::{Number, Value as Json};
+use super::json::parsed;
+use super::json_tree::{Json, in_stored_order};
+use super::{first_field, number};
+use crate::base::value::{Decimal, Value};
 use std::rc::Rc;
 
 /// The first sign of a sort key, in PostgreSQL's order.
@@ -25,7 +25,7 @@ pub(super) fn normal(value: &Value) -> Value {
     match value {
         Value::Text(text) if let Ok(mut json) = parsed(text) => {
             drop_zero_fractions(&mut json);
-            Value::text(written(&json))
+            Value::text(json.written())
         }
         Value::List(items) => Value::List(Rc::new(items.iter().map(normal).collect())),
         Value::Row(row) => normal(&first_field(row)),
@@ -38,11 +38,7 @@ fn drop_zero_fractions(json: &mut Json) {
     match json {
         Json::Array(items) => items.iter_mut().for_each(drop_zero_fractions),
         Json::Object(fields) => fields.values_mut().for_each(drop_zero_fractions),
-        Json::Number(number) => {
-            if let Some(Ok(whole)) = number.to_string().strip_suffix(".0").map(str::parse::<i64>) {
-                *number = whole.into();
-            }
-        }
+        Json::Number(digits) if let Some(number) = number::parse(digits) => *digits = number.normalize().to_string(),
         _ => {}
     }
 }
@@ -83,11 +79,16 @@ fn key_of(json: &Json) -> String {
     }
 }
 
-/// The bits of the nearest float, in rising order. Whole numbers that share one differ in the second part.
-fn key_of_number(number: &Number) -> String {
-    const SIGN: u64 = 1 << 63;
-    let bits = number.as_f64().unwrap_or_default().to_bits();
-    let rising = if bits & SIGN == 0 { bits | SIGN } else { !bits };
-    let whole = number.as_i64().map(i64::cast_unsigned).or(number.as_u64());
-    format!("{rising:016x}{:016x}", whole.unwrap_or(0))
+/// The next lower whole number and the rest, each with a fixed width.
+fn key_of_number(digits: &str) -> String {
+    let beyond = if digits.starts_with('-') {
+        Decimal::MIN
+    } else {
+        Decimal::MAX
+    };
+    let number = number::parse(digits).unwrap_or(beyond);
+    let mut rest = number - number.floor();
+    rest.rescale(Decimal::MAX_SCALE);
+    let whole = number.floor().mantissa() - Decimal::MIN.mantissa();
+    format!("{whole:025x}{:024x}", rest.mantissa())
 }

@@ -1,16 +1,19 @@
 //! Functions that exist in SQL only.
 
 use super::arguments::{count, no_function, values_of};
-use super::arithmetic::{self, thousandths};
-use super::cast::rounded_quotient;
-use super::{array, cast, compare, error, first_field, length};
-use crate::base::value::{Millis, Value};
-use crate::model::expression::{Expr, Failure, Function, Operator, Scope, SqlType};
+use super::arithmetic::times;
+use super::{array, cast, compare, error, first_field, length, number};
+use crate::base::value::{Decimal, Millis, Value};
+use crate::model::expression::{Expr, Failure, Function, Operator, Scope};
 use md5::{Digest, Md5};
+use rust_decimal::RoundingStrategy;
 use std::cmp::Ordering;
 
 /// Steps of a function that takes a lock or a new value.
 const EFFECT_STEPS: u64 = 128;
+
+/// PostgreSQL counts microseconds.
+const EPOCH_PLACES: i64 = 6;
 
 pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) -> Result<Value, Failure> {
     let values = values_of(arguments, scope)?;
@@ -41,8 +44,10 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
         _ => {}
     }
     match (function, values.as_slice()) {
-        (Function::Epoch, [Value::Time(span) | Value::Interval(span)]) => Ok(Value::Numeric(*span)),
-        (Function::ToTimestamp, [seconds]) => thousandths(seconds)
+        (Function::Epoch, [Value::Time(span) | Value::Interval(span)]) => {
+            number::value(number::to_places(Decimal::new(*span, 3), EPOCH_PLACES, number::HALF_UP))
+        }
+        (Function::ToTimestamp, [seconds]) => times(seconds, 1_000)
             .map(Value::Time)
             .ok_or_else(|| error("timestamp out of range")),
         (Function::MakeInterval, parts) => make_interval(parts),
@@ -51,6 +56,10 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
             .map(Value::Int)
             .ok_or_else(|| error("bigint out of range")),
         (Function::Absolute, [Value::Numeric(n)]) => Ok(Value::Numeric(n.abs())),
+        (Function::Round, _) => rounded(&values, number::HALF_UP),
+        (Function::Truncate, _) => rounded(&values, RoundingStrategy::ToZero),
+        (Function::Floor, _) => rounded(&values, RoundingStrategy::ToNegativeInfinity),
+        (Function::Ceiling, _) => rounded(&values, RoundingStrategy::ToPositiveInfinity),
         (Function::Power, [base, exponent]) => power(base, exponent),
         (Function::Lower, [Value::Text(text)]) => Ok(Value::text(text.to_lowercase())),
         (Function::Upper, [Value::Text(text)]) => Ok(Value::text(text.to_uppercase())),
@@ -97,7 +106,9 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
             Ok(Value::Bool(text.starts_with(&**prefix)))
         }
         (Function::Bits, [Value::Text(digits), Value::Int(bits)]) => bits_of(digits, *bits),
-        (Function::Exponential, [number]) => exponential(number),
+        (Function::Exponential, [exponent]) if let Some(exponent) = exponent.as_decimal() => {
+            number::exponential(exponent)
+        }
         (Function::AdvisoryLock(lock), keys) => scope.advisory(lock_key(keys)?, Some(lock)),
         (Function::AdvisoryUnlock, keys) => scope.advisory(lock_key(keys)?, None),
         (Function::RowXmin, [Value::Int(table), ctid]) => {
@@ -181,60 +192,30 @@ fn null_if(arguments: &[Expr], values: Vec<Value>) -> Result<Value, Failure> {
 /// Weeks, days, hours, minutes and seconds; only the seconds can have a fraction.
 fn make_interval(parts: &[Value]) -> Result<Value, Failure> {
     const UNITS: [Millis; 5] = [604_800_000, 86_400_000, 3_600_000, 60_000, 1_000];
-    let part =
-        |(value, unit): (&Value, Millis)| rounded_quotient(i128::from(thousandths(value)?) * i128::from(unit), 1000);
-    let mut parts = parts.iter().zip(UNITS).map(part);
+    let mut parts = parts.iter().zip(UNITS).map(|(count, unit)| times(count, unit));
     let total = parts.try_fold(0, |total: Millis, part| total.checked_add(part?));
     total.map(Value::Interval).ok_or_else(|| error("interval out of range"))
 }
 
-/// A power with a whole exponent.
-fn power(base: &Value, exponent: &Value) -> Result<Value, Failure> {
-    let out_of_range = || error("value out of range: overflow");
-    let exponent = match cast::cast(exponent, SqlType::BigInt)? {
-        Value::Int(exponent) => exponent,
-        _ => return Ok(Value::Null),
+/// The arguments are a number and, unless it is to be whole, its places.
+fn rounded(arguments: &[Value], rounding: RoundingStrategy) -> Result<Value, Failure> {
+    let (number, places) = match arguments {
+        [number] => (number.as_decimal(), 0),
+        [number, Value::Int(places)] => (number.as_decimal(), *places),
+        _ => (None, 0),
     };
-    let one = Value::Numeric(1000);
-    let mut result = one.clone();
-    // The powers of 1 and -1 repeat; all others soon reach zero or the end of the range.
-    let times = match thousandths(base) {
-        Some(1000 | -1000) => exponent.unsigned_abs() % 2,
-        _ => exponent.unsigned_abs(),
-    };
-    for _ in 0..times {
-        result = arithmetic::compute(Operator::Multiply, &result, base)?;
-        if result == Value::Numeric(0) {
-            break;
-        }
-    }
-    match exponent < 0 {
-        true => arithmetic::compute(Operator::Divide, &one, &result).map_err(|_| out_of_range()),
-        false => Ok(result),
-    }
+    let number = number.ok_or_else(|| no_function("round", arguments))?;
+    number::value(number::to_places(number, places, rounding))
 }
 
-/// e to the power of a number. Whole powers of e have twelve decimal places, the rest is a series.
-fn exponential(number: &Value) -> Result<Value, Failure> {
-    const ONE: i128 = 1_000_000_000_000;
-    const E: i128 = 2_718_281_828_459;
-    let out_of_range = || error("value out of range: overflow");
-    let thousandths = thousandths(number).ok_or_else(|| no_function("exp", std::slice::from_ref(number)))?;
-    let (whole, rest) = (thousandths.div_euclid(1000), i128::from(thousandths.rem_euclid(1000)));
-    let (mut result, mut term) = (ONE, ONE);
-    for position in 1..=15 {
-        term = term * rest / (1000 * position);
-        result += term;
-    }
-    // The powers beyond 37 are out of range, those below -37 are zero.
-    for _ in 0..whole.unsigned_abs().min(38) {
-        result = match whole < 0 {
-            true => result * ONE / E,
-            false => result / 1000 * E / (ONE / 1000),
-        };
-    }
-    let rounded = i64::try_from((result + ONE / 2000) / (ONE / 1000));
-    rounded.map(Value::Numeric).map_err(|_| out_of_range())
+/// Of two whole numbers PostgreSQL computes a `double precision`, which has no zeros at its end.
+fn power(base: &Value, exponent: &Value) -> Result<Value, Failure> {
+    let numbers = base.as_decimal().zip(exponent.as_decimal());
+    let (of, to) = numbers.ok_or_else(|| no_function("power", &[base.clone(), exponent.clone()]))?;
+    Ok(match (base, exponent, number::power(of, to)?) {
+        (Value::Int(_), Value::Int(_), Value::Numeric(result)) => Value::Numeric(result.normalize()),
+        (.., result) => result,
+    })
 }
 
 fn substring(text: &str, from: i64, count: Option<&Value>) -> Result<Value, Failure> {

@@ -238,6 +238,7 @@ fn exists_scalar_and_in_evaluate_sub_selects() {
             aggregates: false,
         },
         filter: None,
+        groups: None,
         windows: vec![],
         order_by: vec![],
         limit: None,

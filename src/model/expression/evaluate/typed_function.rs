@@ -1,22 +1,23 @@
 //! Functions for the types that a [`Value`] does not tell apart: JSON, uuids, arrays, and numbers with a scale. They work in SQL and outside it.
 
 use super::arguments::{no_function, values_of};
-use super::{array, declared_type, evaluate, exact, field, json, json_order};
-use crate::base::value::{Name, Value};
+use super::{array, declared_type, field, json, json_order, number};
+use crate::base::value::{Decimal, Name, Value};
 use crate::model::expression::{Expr, Failure, Function, Scope};
 use md5::{Digest, Md5};
 use std::rc::Rc;
 
 pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) -> Result<Value, Failure> {
-    if let (Function::Rounded, [number, places]) = (function, arguments) {
-        return rounded(number, places, scope);
-    }
     let values = values_of(arguments, scope)?;
     match (function, values.as_slice()) {
         (Function::JsonObject, _) => json::object(arguments, &values),
         (Function::JoinedArrays, [first, last]) => array::joined(first, last),
         (Function::ArrayAsJson, [items, _]) if let [_, Expr::Cast(_, kind)] = arguments => json::of_array(items, *kind),
         _ if values.contains(&Value::Null) => Ok(Value::Null),
+        (Function::Fitted, [Value::Numeric(number), Value::Int(digits), Value::Int(places)]) => {
+            number::fitted(*number, *digits, *places)
+        }
+        (Function::StoredJson, [document]) => Ok(json::as_stored(document)),
         (Function::NormalUuid, [uuid]) => Ok(declared_type::uuid(uuid)),
         (Function::NormalUuids, [uuids]) => declared_type::uuids(uuids),
         (Function::JsonPart, [document, key]) => json::part(document, key),
@@ -33,21 +34,11 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
     }
 }
 
-fn rounded(number: &Expr, places: &Expr, scope: &dyn Scope) -> Result<Value, Failure> {
-    let number = exact::computed(number, scope)?;
-    match evaluate(places, scope)? {
-        Value::Null => Ok(Value::Null),
-        Value::Int(places) => Ok(number.rounded(places)),
-        other => Err(no_function("round", &[number.value, other])),
-    }
-}
-
 /// A number from 0 up to 1, without 1.
 fn fraction(seed: &str) -> Value {
     let digest = Md5::digest(seed.as_bytes());
-    Value::Numeric(i64::from(
-        u32::from_le_bytes([digest[0], digest[1], digest[2], digest[3]]) % 1000,
-    ))
+    let thousandths = u32::from_le_bytes([digest[0], digest[1], digest[2], digest[3]]) % 1000;
+    Value::Numeric(Decimal::new(thousandths.into(), 3))
 }
 
 /// A field that holds arrays stands for the array of the first row, as a field does everywhere else.

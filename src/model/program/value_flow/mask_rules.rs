@@ -167,7 +167,12 @@ fn counts_unseen(service: &Service) -> bool {
 fn counts_rows(statement: &Statement) -> bool {
     let mut has_total = false;
     for expr in statement.nested_exprs() {
-        expr.visit(&mut |part| has_total |= matches!(part, Expr::Aggregate(Aggregate::Count | Aggregate::Sum, _)));
+        expr.visit(&mut |part| {
+            has_total |= matches!(
+                part,
+                Expr::Aggregate(Aggregate::Count | Aggregate::Sum | Aggregate::Average, _)
+            )
+        });
     }
     has_total
         || statement.calls(&Function::reads_transaction_ids)
@@ -196,13 +201,13 @@ fn literal_text(expr: &Expr) -> Option<Name> {
 /// False for an expression that only passes its operands on, or a named part of them.
 fn looks_inside(expr: &Expr) -> bool {
     use Function::{
-        Array, ArrayAppend, ArrayAsJson, Coalesce, Concat, FieldOfEach, Fresh, JoinedArrays, JsonMerge, JsonObject,
-        JsonPart, JsonSortKey, JsonText, NestedJson, NormalJson, NormalUuid, NormalUuids, OrderedUuid, Rounded,
-        ToArray,
+        Array, ArrayAppend, ArrayAsJson, Coalesce, Concat, FieldOfEach, Fitted, Fresh, JoinedArrays, JsonMerge,
+        JsonObject, JsonPart, JsonSortKey, JsonText, NestedJson, NormalJson, NormalUuid, NormalUuids, OrderedUuid,
+        StoredJson, ToArray,
     };
     match expr.as_call() {
         Some((JsonPart | JsonText, [_, key])) => literal_text(key).is_none(),
-        Some((Coalesce | Concat | FieldOfEach | Fresh | Rounded, _)) => false,
+        Some((Coalesce | Concat | FieldOfEach | Fresh | Fitted | StoredJson, _)) => false,
         Some((Array | ArrayAppend | JoinedArrays | ToArray, _)) => false,
         Some((ArrayAsJson | JsonMerge | JsonObject | JsonSortKey | NestedJson | NormalJson, _)) => false,
         Some((NormalUuid | NormalUuids | OrderedUuid, _)) => false,

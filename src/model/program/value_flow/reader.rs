@@ -400,7 +400,10 @@ impl<'p> Reader<'p> {
             let threshold = self.is_plain(&key.expr).then(|| self.largest_initial_value(&reads));
             self.decide(reads, threshold, index == 0);
         }
-        self.decide_by(select.limit.iter().chain(&select.offset), false);
+        self.decide_by(
+            select.limit.iter().chain(&select.offset).chain(select.group_exprs()),
+            false,
+        );
         for window in &select.windows {
             let mut keys = window.order_by.iter().map(|key| &key.expr);
             self.decide_by(keys.next(), true);

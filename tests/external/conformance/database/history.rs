@@ -23,7 +23,7 @@ pub type Session = u8;
 pub struct History {
     pub name: String,
     pub pace: Pace,
-    /// `table …`, `create …`, `alter …` and `insert into …` lines.
+    /// `table …`, `create …`, `alter …`, `drop …` and `insert into …` lines.
     pub setup: Vec<String>,
     pub steps: Vec<Step>,
 }
@@ -94,7 +94,7 @@ impl History {
                 .ok_or(format!("line {}: 'case NAME' comes first", number + 1))?;
             if line == "slow" {
                 history.pace = Pace::Slow;
-            } else if ["table ", "create ", "alter ", "insert into "]
+            } else if ["table ", "create ", "alter ", "drop ", "insert into "]
                 .iter()
                 .any(|word| line.starts_with(word))
             {

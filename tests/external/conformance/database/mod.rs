@@ -1,7 +1,7 @@
 //! Compares the engine's database with PostgreSQL: SQL histories of two and three sessions, one statement at a time.
 //!
 //! `engine` and `postgres` play a `history` and return a `transcript`. `cases` has model-written histories, `generate`
-//! random ones; `shrink` minimises a history that disagrees, `serializability` looks for an equivalent serial order.
+//! random ones, and `formulas` random arithmetic; `shrink` minimises a history that disagrees, `serializability` looks for an equivalent serial order.
 //!
 //! Nothing is excused. Where PostgreSQL's own behaviour varies, the engine plays every variant: the order of statements that one
 //! step wakes. Rows without `order by` are sorted, and PostgreSQL is told to use an index where it can, because its choice for a
@@ -9,6 +9,7 @@
 
 mod deadlock_checks;
 mod engine;
+mod formulas;
 mod generate;
 mod history;
 mod postgres;
@@ -34,10 +35,15 @@ const CASES: &[&str] = &[
     include_str!("cases/sessions.txt"),
     include_str!("cases/regressions.txt"),
     include_str!("cases/statements.txt"),
+    include_str!("cases/numbers.txt"),
+    include_str!("cases/scripts.txt"),
 ];
 
 /// Databases that share the generated histories.
 const DATABASES: u64 = 3;
+
+/// One history of formulas is made for so many others.
+const HISTORIES_FOR_EACH_OF_FORMULAS: u64 = 4;
 
 /// Histories per database that are shrunk if they disagree.
 const SHRUNK_MAX: usize = 2;
@@ -95,6 +101,7 @@ async fn compare_all(server: &Postgres, options: &Options) -> Result<Summary, Pl
         }
         found.sort_by_key(|(number, _)| *number);
         cases.extend(found.into_iter().map(|(_, case)| case));
+        cases.extend(harness.run_formulas(options).await?);
     }
     Ok(Summary {
         system: "PostgreSQL".to_string(),
@@ -121,8 +128,7 @@ async fn run_generated(server: &Postgres, database: u64, options: &Options) -> R
     let (mut cases, mut shrunk) = (Vec::new(), 0);
     for number in numbers {
         let levels = Levels::ALL[(number % Levels::ALL.len() as u64) as usize];
-        // The factor keeps the histories of different seeds apart.
-        let history = generate::history(options.seed.wrapping_mul(1_000_003).wrapping_add(number), levels)?;
+        let history = generate::history(seed_of(options, number), levels)?;
         let mut verdict = harness.compare_generated(&history, levels).await?;
         if let Verdict::Disagrees(_) = verdict
             && shrunk < SHRUNK_MAX
@@ -135,6 +141,11 @@ async fn run_generated(server: &Postgres, database: u64, options: &Options) -> R
         cases.push((number, case));
     }
     Ok(cases)
+}
+
+/// The factor keeps the histories of different seeds apart.
+fn seed_of(options: &Options, number: u64) -> u64 {
+    options.seed.wrapping_mul(1_000_003).wrapping_add(number)
 }
 
 fn case(kind: &str, history: &History, verdict: Verdict) -> Case {
@@ -178,6 +189,16 @@ impl<'s> Harness<'s> {
                 let verdict = self.compare_written_out(&history).await?;
                 cases.push(case("model-written", &history, verdict));
             }
+        }
+        Ok(cases)
+    }
+
+    async fn run_formulas(&mut self, options: &Options) -> Result<Vec<Case>, PlayError> {
+        let mut cases = Vec::new();
+        for number in options.from..options.from + options.histories.div_ceil(HISTORIES_FOR_EACH_OF_FORMULAS) {
+            let history = formulas::history(seed_of(options, number));
+            let verdict = self.compare_written_out(&history).await?;
+            cases.push(case("generated, formulas", &history, verdict));
         }
         Ok(cases)
     }

@@ -20,7 +20,7 @@ pub fn encode(value: &Value) -> Json {
         Value::List(items) => json!(items.iter().map(encode).collect::<Vec<_>>()),
         Value::Receipt { queue, delivery } => json!({ "receipt": [queue, delivery] }),
         Value::Handle(number) => json!({ "handle": number }),
-        Value::Numeric(thousandths) => json!({ "numeric": thousandths }),
+        Value::Numeric(number) => json!({ "numeric": number.to_string() }),
     }
 }
 
@@ -36,7 +36,10 @@ pub fn decode(json: &Json) -> Value {
         Json::Object(fields) => match fields.iter().next() {
             Some((kind, of)) if kind == "time" => Value::Time(number(of)),
             Some((kind, of)) if kind == "interval" => Value::Interval(number(of)),
-            Some((kind, of)) if kind == "numeric" => Value::Numeric(number(of)),
+            Some((kind, of)) if kind == "numeric" => of
+                .as_str()
+                .and_then(|digits| digits.parse().ok())
+                .map_or(Value::Null, Value::Numeric),
             Some((kind, of)) if kind == "handle" => Value::Handle(number(of) as u32),
             Some((kind, of)) if kind == "receipt" => Value::Receipt {
                 queue: number(&of[0]) as u16,

@@ -41,7 +41,7 @@ pub(super) fn refuses_expected_rows(edit: &EditedBlock<'_>) -> bool {
         .filter(|step| step.selected_tables().iter().any(|table| tables.contains(table)));
     lookups.flat_map(StepFacts::selects).any(|select| {
         let is_count = matches!(select.items.exprs[..], [Expr::Aggregate(Aggregate::Count, _)]);
-        !select.order_by.is_empty() || select.items.aggregates && !(is_count && compares_with_none(block))
+        !select.order_by.is_empty() || select.folds_rows() && !(is_count && compares_with_none(block))
     })
 }
 

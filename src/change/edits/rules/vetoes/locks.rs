@@ -16,7 +16,7 @@ pub(super) fn is_of_derived_rows<'p>(step: &StepFacts<'p>, _: &BlockFacts<'p>, _
         .filter(|select| select.lock.is_some())
         .any(|select| {
             let mut parts = select.join.iter().flat_map(|join| &join.parts);
-            select.items.aggregates || parts.any(|part| part.optional)
+            select.folds_rows() || parts.any(|part| part.optional)
         })
 }
 

@@ -63,7 +63,7 @@ pub(super) fn adds_up_uncommitted_rows<'p>(
     block: &BlockFacts<'p>,
     all: &[BlockFacts<'p>],
 ) -> bool {
-    step.selects().iter().any(|select| select.items.aggregates)
+    step.selects().iter().any(|select| select.folds_rows())
         && reads_uncommitted_rows(step, block, all)
         && !block.steps.iter().any(StepFacts::has_lock_clause)
 }
