@@ -88,7 +88,7 @@ fn generated_values_differ_from_each_other_and_not_from_run_to_run() {
 }
 
 #[test]
-fn stored_json_is_neither_checked_nor_rewritten() {
+fn jsonb_is_rewritten_and_a_placeholder_is_not() {
     let written = ["{ \"b\":1,\"a\":2 }", "no json"];
     assert_eq!(
         logged(
@@ -96,7 +96,7 @@ fn stored_json_is_neither_checked_nor_rewritten() {
                 .map(|json| format!("call log (line = (select '{json}'::jsonb))"))
                 .join("\n")
         ),
-        written
+        ["{\"a\": 2, \"b\": 1}", "no json"]
     );
 }
 

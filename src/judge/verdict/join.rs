@@ -197,10 +197,15 @@ pub(crate) fn all_of(conditions: impl IntoIterator<Item = Expr>) -> Option<Expr>
 
 /// Returns the values of a key; `None` if one fails or is null, which equals nothing.
 fn key(exprs: &[&Expr], scope: &PromiseRows<'_>) -> Option<Vec<Value>> {
-    exprs
-        .iter()
-        .map(|expr| evaluate(expr, scope).ok().filter(|value| *value != Value::Null))
-        .collect()
+    let part = |expr: &&Expr| match evaluate(expr, scope).ok()? {
+        Value::Null => None,
+        // `7.00` equals `7`.
+        Value::Numeric(number) if number.is_integer() => {
+            Some(i64::try_from(number).map_or(Value::Numeric(number), Value::Int))
+        }
+        other => Some(other),
+    };
+    exprs.iter().map(part).collect()
 }
 
 fn holds(filters: &[&Expr], scope: &PromiseRows<'_>) -> bool {

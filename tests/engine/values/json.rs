@@ -31,7 +31,7 @@ fn the_type_follows_a_value_and_is_guessed_only_in_a_message() {
         ),
         ("(select doc || '!' from docs where doc = 'x')", "x!"),
         ("(select doc || '{}' from docs where id = 2)", "x{}"),
-        ("row.doc", r#"{"b":1,"a":[2]}"#),
+        ("row.doc", r#"{"a": [2], "b": 1}"#),
     ] {
         let receiver = format!(
             "  receive q as m\n    row = select * from docs where id = 1\n    result = {value}\n    call log (line = result)\n    ack m"

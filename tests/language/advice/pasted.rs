@@ -204,7 +204,7 @@ fn the_missing_functions_of_a_statement_come_in_one_round() {
 
     let nested = errors(&with_tables(
         "",
-        "select count(*), avg(trunc(sign(a))), right(unknown_column, 2) from items",
+        "select count(*), stddev(sqrt(sign(a))), right(unknown_column, 2) from items",
     ));
     assert_eq!(nested.len(), 4, "{nested:?}");
     assert!(nested[3].contains("substr"), "{nested:?}");

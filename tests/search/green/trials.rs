@@ -129,15 +129,10 @@ fn a_consumer_that_stalls_beyond_its_lease_writes_an_old_state() {
 fn a_repeated_input_excuses_only_a_promise_of_order() {
     let guarded = text("doubts/sound-version-guard");
     assert_holds(&guarded);
-    let logged = [
-        ("broker aws", "outside audit (id int)\nbroker aws"),
-        ("    ack m", "    ack m\n    call audit (id = m.id)"),
-    ];
-    let logged = logged
-        .iter()
-        .fold(guarded, |text, (old, new)| replaced(&text, old, new));
-    let promise = "promise at most one audit for each aws.changes matching effect.id = cause.id\n";
-    assert_fails(&(logged + promise), &["duplicate if Crm gets no reply"]);
+    let events = "  table events (id int)\n  insert into events values (1), (2)\nbroker aws";
+    let once = "promise at most one aws.changes for each db.events matching effect.id = cause.id\n";
+    let text = replaced(&guarded, "broker aws", events) + once;
+    assert_fails(&text, &["duplicate if Crm gets no reply"]);
 }
 
 #[test]

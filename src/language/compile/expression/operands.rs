@@ -38,6 +38,14 @@ fn can_overflow(result: &Expr) -> bool {
     grows && !has_variable
 }
 
+/// Of `a + b + c`, only the whole is checked for an overflow: a cast around each part would double the nesting.
+fn within_chain(first: Expr, written: &Expression, operator: Operator) -> Expr {
+    match (first, &*written.node) {
+        (Expr::Cast(part, SqlType::Int), ExpressionKind::Binary(inner, ..)) if *inner == operator => *part,
+        (other, _) => other,
+    }
+}
+
 impl Compiler<'_> {
     /// A condition: a boolean or, outside SQL, a list or a row.
     pub fn condition(&mut self, expression: &Expression) -> Expr {
@@ -116,7 +124,11 @@ impl Compiler<'_> {
             (a.expr, b.expr) = in_common_order(&a, &b);
         }
         let are_ints = a.kind == Type::Int && b.kind == Type::Int;
-        let result = Expr::Binary(operator, Box::new(a.expr), Box::new(b.expr));
+        let result = Expr::Binary(
+            operator,
+            Box::new(within_chain(a.expr, left, operator)),
+            Box::new(b.expr),
+        );
         match are_ints && self.sql.is_some() && can_overflow(&result) {
             true => typed(Expr::Cast(Box::new(result), SqlType::Int), kind),
             false => typed(result, kind),

@@ -16,6 +16,7 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     }
     let rules = [
         comment,
+        psql_condition,
         compound_assignment,
         field_assignment,
         operator,
@@ -29,6 +30,18 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         division,
     ];
     rules.iter().find_map(|rule| rule(context)).into_iter().collect()
+}
+
+/// An `\if` of psql is in the text only if its condition is a variable.
+fn psql_condition(context: &ErrorContext<'_, '_>) -> Option<Correction> {
+    let command = context
+        .ahead(1)
+        .filter(|word| word.is_word("if") || word.is_word("elif"))?;
+    let mistake = Mistake::NoSqlFor {
+        construct: format!("\\{} :VARIABLE", command.text),
+        wanted: format!("\\{} true", command.text),
+    };
+    (context.found()?.text == "\\").then(|| Correction::known(mistake, []))
 }
 
 /// `// …` and `# …`.

@@ -233,7 +233,14 @@ pub(super) fn tokens_of_item<'t>(cursor: &Cursor<'t>) -> Vec<Token<'t>> {
 /// Their texts, in lower case and without the quotes of a name.
 pub(super) fn words_of_item(cursor: &Cursor<'_>) -> Vec<String> {
     let tokens = tokens_of_item(cursor);
-    Vec::from_iter(tokens.iter().map(|token| token.text.trim_matches('"').to_lowercase()))
+    Vec::from_iter(tokens.iter().map(|token| name_of(token).to_lowercase()))
+}
+
+fn name_of<'t>(token: &'t Token<'_>) -> &'t str {
+    match &token.kind {
+        TokenKind::Quoted(name) => name,
+        _ => token.text,
+    }
 }
 
 fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
@@ -400,7 +407,7 @@ fn first_names_in_parentheses(cursor: &Cursor<'_>) -> Vec<Ident> {
     let firsts = list
         .windows(2)
         .filter(|pair| pair[0].is_symbol("(") || pair[0].is_symbol(","));
-    Vec::from_iter(firsts.map(|pair| Ident::new(pair[1].text.trim_matches('"'), pair[1].span)))
+    Vec::from_iter(firsts.map(|pair| Ident::new(name_of(&pair[1]), pair[1].span)))
 }
 
 /// `create index`.
