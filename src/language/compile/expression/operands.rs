@@ -27,15 +27,13 @@ fn in_common_order(left: &Typed, right: &Typed) -> (Expr, Expr) {
     operands.map(|operand| enums::position(operand, kind)).into()
 }
 
-/// True for a sum or a product of `int`s that must fit 32 bits. A variable of the program counts as a `bigint`.
-fn can_overflow(result: &Expr) -> bool {
+/// True for an operand of SQL with 32 bits. A variable of the program counts as a `bigint`.
+fn is_narrow(operand: &Typed) -> bool {
     let mut has_variable = false;
-    result.visit(&mut |part| has_variable |= matches!(part, Expr::Parameter(_)));
-    let grows = matches!(
-        result,
-        Expr::Binary(Operator::Add | Operator::Subtract | Operator::Multiply, ..)
-    );
-    grows && !has_variable
+    operand
+        .expr
+        .visit(&mut |part| has_variable |= matches!(part, Expr::Parameter(_)));
+    operand.kind == Type::Int && !has_variable
 }
 
 /// Of `a + b + c`, only the whole is checked for an overflow: a cast around each part would double the nesting.
@@ -123,16 +121,16 @@ impl Compiler<'_> {
             equality::ignore_case(&mut a, std::slice::from_mut(&mut b));
             (a.expr, b.expr) = in_common_order(&a, &b);
         }
-        let are_ints = a.kind == Type::Int && b.kind == Type::Int;
-        let result = Expr::Binary(
-            operator,
-            Box::new(within_chain(a.expr, left, operator)),
-            Box::new(b.expr),
-        );
-        match are_ints && self.sql.is_some() && can_overflow(&result) {
-            true => typed(Expr::Cast(Box::new(result), SqlType::Int), kind),
-            false => typed(result, kind),
+        let grows = matches!(operator, Operator::Add | Operator::Subtract | Operator::Multiply);
+        if grows && self.sql.is_some() && is_narrow(&a) && is_narrow(&b) {
+            let result = Expr::Binary(
+                operator,
+                Box::new(within_chain(a.expr, left, operator)),
+                Box::new(b.expr),
+            );
+            return typed(Expr::Cast(Box::new(result), SqlType::Int), kind);
         }
+        typed(Expr::Binary(operator, Box::new(a.expr), Box::new(b.expr)), kind)
     }
 
     /// Converts a quoted literal to the type that its context requires, as PostgreSQL does.
