@@ -6,21 +6,11 @@ share-design-holds = Ein Entwurf, der hält: „{ $design }“, { $points ->
    *[other] an allen { $points } Absturzstellen
 }.
 share-offer = { $label }: { $name }. Absturzstellen, die halten: { $counts }.
-share-changed = Der Entwurf wurde geändert. Absturzstellen, die halten: { $before } → { $now }.
 share-faults-kept = In jedem dieser Läufe: { $faults }.
 share-open = Den Absturz selbst verschieben, im Simulator Crashpoint
 share-command = Selbst ausführen: { $command }
 share-still-allowed = Das kann weiterhin passieren, weil ein Versprechen es erlaubt:
 share-allowed-at = Von { $points } Absturzstellen: { $what }.
-share-as-opened = Vorher: { $result }
-share-as-now = Jetzt: { $result }
-share-switched = { $switch }: { $before } → { $now }
-share-weakened = Das Versprechen zu { $name } wurde abgeschwächt: Es erlaubt jetzt { $kind ->
-    [duplicate] eine Wiederholung
-   *[lost] einen Verlust
-}.
 share-promise-removed = Das Versprechen zu { $name } wurde entfernt.
-share-changed-uncounted = Der Entwurf wurde geändert.
-share-key-sent = Jeder Aufruf muss den Schlüssel mitsenden, eine Wiederholung denselben.
 share-assumptions = Annahmen
 share-this-run-only = nur in diesem Lauf

@@ -79,7 +79,7 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
             session.edit(run);
         }
         Command::Adjust(text) => session.adjust(text),
-        Command::Revise(offer) => session.revise(offer),
+        Command::Revise(offer) => session.revise(&offer),
         Command::Type(text) | Command::EditText(text) => session.edit_typed(text),
         Command::Paste(text) => {
             model.saved.note_paste(text.clone());

@@ -12,12 +12,14 @@
 //! | `early_search` | the same search for the page, which lists an offer before its check is over |
 //! | [`switches`], [`moves`] | edits that the user makes directly, whether they help or not |
 //! | `building` | additions, renamings and removals |
+//! | `instructions` | the difference of two designs as steps for a team |
 //!
 //! A repair must not edit a promise, and no offer may remove the causes of a promise: the promise would then hold trivially.
 
 pub(crate) mod building;
 mod design;
 pub(crate) mod early_search;
+pub(crate) mod instructions;
 pub mod moves;
 mod offer;
 mod outbox;

@@ -8,11 +8,14 @@ use super::terminal::{print_warning, warn_no_effect};
 use super::{CliError, output, progress};
 use crate::base::texts::Language;
 use crate::export::json::{RunReport, SweepReport};
-use crate::export::link::LinkError;
+use crate::export::link::{self, BEFORE_MARK, Link, LinkError};
 use crate::export::mermaid::{self, RunDiagram};
-use crate::export::share::{Answer, AnswerTask, Comment, CommentLink, Theme, flagged_title, picture};
+use crate::export::share::{
+    Answer, AnswerTask, Comment, CommentLink, EarlierDesign, Review, Theme, flagged_title, picture,
+};
 use crate::export::title::{self, Title};
 use crate::judge::verdict::Verdict;
+use crate::language::outline::has_same_code;
 use crate::model::program::Scenario;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
@@ -33,13 +36,13 @@ enum ShareFormat {
 #[command(after_help = "\
 Examples:
   crashpoint share my.crash --as markdown --url https://example.org/crashpoint/
-  crashpoint share my.crash other.crash --as markdown      Recommends the other design if it holds
+  crashpoint share my.crash fixed.crash --as markdown      A review: what to change, the SQL and the tests
   crashpoint share O5 --as svg --theme dark > slide.svg
   crashpoint share O5 --as mermaid --run")]
 pub(super) struct ShareCommand {
     #[command(flatten)]
     scenario: ScenarioArgument,
-    /// Further designs of the same problem; the first one that holds is recommended
+    /// Further designs of the same problem; the first one that holds is recommended, or reviewed as the change
     #[arg(value_name = "OTHER", value_hint = clap::ValueHint::FilePath, value_parser = ScenarioSource::parser())]
     others: Vec<ScenarioSource>,
     /// A comment for GitHub or GitLab, a picture for slides, a sequence diagram, or a report
@@ -190,21 +193,80 @@ impl ShareCommand {
     }
 
     fn comment(&self, text: &str, scenario: Scenario) -> Result<String, CliError> {
+        if let Some(review) = self.review(text, &scenario)? {
+            return Ok(review.markdown);
+        }
         let (events_max, language) = (self.events_max(text, &scenario), self.language());
         let task = self.task(text, scenario, events_max)?;
-        let notes = task.notes().clone();
+        let notes = task.notes();
         // A link is a run that somebody chose; a file is a design.
         let answer = match self.scenario.source {
             ScenarioSource::Link(_) => task.answer,
             _ => progress::during("Running", |_| task.answer.with_breaking_crash(events_max)),
         };
         let link = match self.fragment(&answer.text) {
-            Ok(fragment) => self.comment_link(&fragment),
+            Ok(fragment) => self.comment_link("run", &fragment),
             Err(reason) => CommentLink::Missing(reason),
         };
         let diagram = progress::during("Drawing", |_| RunDiagram::of(&answer.scenario, events_max, language));
         let (comment, changes) = Comment::new(&answer, task.holding.as_ref(), notes, diagram, link, language);
         Ok(comment.markdown(&changes, language))
+    }
+
+    /// `None` for a story and for a linked run. A further design is the changed one.
+    fn review(&self, text: &str, scenario: &Scenario) -> Result<Option<Review>, CliError> {
+        let linked_before = self.linked_before();
+        let is_linked = matches!(self.scenario.source, ScenarioSource::Link(_));
+        let is_single_link = is_linked && linked_before.is_none() && self.others.is_empty();
+        if !Review::is_for(text, scenario, is_single_link) {
+            return Ok(None);
+        }
+        let (task, before) = match self.changed_design()? {
+            Some(task) => (task, Some(text.to_owned())),
+            None => (self.checked(text, scenario.clone()), linked_before),
+        };
+        let events_max = self.events_max(text, scenario);
+        let before = before.filter(|before| !has_same_code(before, &task.answer.text));
+        let earlier = before.and_then(|before| EarlierDesign::new(&before, None, events_max));
+        let command = if earlier.is_some() { "open" } else { "run" };
+        let link_to = |fragment: &str| self.comment_link(command, fragment);
+        progress::during("Checking", |_| {
+            while earlier.as_ref().is_some_and(|earlier| !earlier.advance(u64::MAX)) {}
+        });
+        Ok(Some(Review::new(&task, earlier.as_ref(), &link_to, self.language())))
+    }
+
+    /// The design before the change, if the link of a review has brought it along.
+    fn linked_before(&self) -> Option<String> {
+        let ScenarioSource::Link(address) = &self.scenario.source else {
+            return None;
+        };
+        let Link::Comparison(compared) = link::read(address).ok()?.content else {
+            return None;
+        };
+        let before = compared.texts.iter().find_map(|text| text.strip_suffix(BEFORE_MARK));
+        before.map(str::to_owned)
+    }
+
+    /// The first further design that holds, or else the first one.
+    fn changed_design(&self) -> Result<Option<AnswerTask>, CliError> {
+        let mut first = None;
+        for source in &self.others {
+            let (text, scenario) = source.load()?;
+            let task = self.checked(&text, scenario);
+            if task.result.as_ref().is_some_and(|result| result.verdict.is_healthy()) {
+                return Ok(Some(task));
+            }
+            first.get_or_insert(task);
+        }
+        Ok(first)
+    }
+
+    fn checked(&self, text: &str, scenario: Scenario) -> AnswerTask {
+        let (events_max, variants) = (self.events_max(text, &scenario), AnswerTask::variants(&scenario));
+        progress::during("Checking", |_| {
+            AnswerTask::as_written(text, scenario, variants, events_max, self.language())
+        })
     }
 
     /// Without a link the result is shared all the same. The reason is returned, and printed as a warning.
@@ -214,12 +276,13 @@ impl ShareCommand {
         fragment.map_err(|error| error.no_link_text(self.language()))
     }
 
-    fn comment_link(&self, fragment: &str) -> CommentLink {
+    /// `command` stands in for a link if the page has no address.
+    fn comment_link(&self, command: &str, fragment: &str) -> CommentLink {
         match self.address.link(fragment) {
             Some(link) => CommentLink::Address(link),
             None => {
                 note_missing_address("the comment has a command in place of a link");
-                CommentLink::Command(format!("crashpoint run '#{fragment}'"))
+                CommentLink::Command(format!("crashpoint {command} '#{fragment}'"))
             }
         }
     }

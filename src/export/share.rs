@@ -1,4 +1,4 @@
-//! Writes the result of a run as a comment and as a slide.
+//! Writes the result of a run as a comment and as a slide, and that of a design as a review.
 //!
 //! Reads the trace and the verdict, never the state of the page; the page and the command line share it. Must not depend on Yew or a
 //! browser. All texts are in the reader's language.
@@ -6,11 +6,13 @@
 mod allowed;
 mod answer;
 mod comment;
+mod document;
 pub mod icons;
 pub mod markdown;
 mod matrix;
 mod notes;
 mod picture;
+mod review;
 mod sequence;
 mod task;
 
@@ -18,8 +20,10 @@ pub use crate::base::xml;
 pub(crate) use answer::flagged_title;
 pub use answer::{Answer, HoldingDesign, with_only_crash};
 pub use comment::{Comment, CommentLink};
+pub use document::{Part, Sentence};
 pub use matrix::{CellResult, MatrixPicture, PictureRow, matrix_picture};
 pub use notes::{ChangeNote, DesignNotes, sign};
 pub use picture::{Theme, picture};
+pub use review::{EarlierDesign, Review};
 pub use sequence::sequence_picture;
 pub use task::AnswerTask;

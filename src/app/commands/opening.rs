@@ -7,6 +7,7 @@ use crate::app::core::design_controls::DesignControls;
 use crate::app::core::design_text::{same_design, scenario_id};
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::presets;
+use crate::app::core::revision::Revision;
 use crate::app::core::session::{AddressChange, NoticeKind, Session, Tab};
 use crate::app::switches::{MenuMessage, SwitchesMessage};
 use crate::app::{Model, comparison, editor, fault_search, import, lesson};
@@ -14,6 +15,7 @@ use crate::catalog::scenarios;
 use crate::export::link;
 use crate::export::link::learning::{self, LearningLink};
 use crate::model::program::part::Part;
+use std::rc::Rc;
 
 pub(super) fn open_link(model: &mut Model, fragment: &str, effects: &mut Vec<Effect>) {
     let session = &mut model.session;
@@ -105,6 +107,14 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
                 session.overlay = None;
                 session.tab = comparison::TAB;
                 session.open_shared(link::unmarked(text), Some(compared.head));
+                let before = compared
+                    .texts
+                    .iter()
+                    .find_map(|text| text.strip_suffix(link::BEFORE_MARK));
+                if let Some(before) = before.filter(|before| !same_design(before, &session.text)) {
+                    let (before, after) = (before.into(), session.text.clone());
+                    session.revision = Some(Rc::new(Revision { before, after }));
+                }
                 model.comparison = comparison::ComparisonState::linked(&compared);
             }
         }

@@ -50,6 +50,14 @@ impl History {
         self.typed_line = Some(line);
     }
 
+    /// The earlier texts of a document, the newest first.
+    pub fn earlier_texts(&self, document: DocumentId) -> impl Iterator<Item = &Rc<str>> {
+        let entries = self.undo.iter().rev();
+        entries
+            .take_while(move |entry| entry.document == document)
+            .map(|entry| &entry.text)
+    }
+
     /// True from a typed change until the editor is left.
     pub fn is_typing(&self) -> bool {
         self.typed_line.is_some()

@@ -60,6 +60,8 @@ pub struct Session {
     pub opened: Option<Rc<str>>,
     /// Offers that were taken for this document.
     pub revision: Option<Rc<Revision>>,
+    /// The last document that came as a link.
+    pub linked_document: Option<DocumentId>,
     /// Card, offers, switches, *Compare* and *Share* take their results from here.
     pub(crate) checks: KeptChecks,
     pub design_controls: DesignControls,
@@ -123,6 +125,7 @@ impl Session {
             followed: followed_item::FollowedItem::default(),
             history: History::default(),
             revision: None,
+            linked_document: None,
             checks: KeptChecks::new(DESIGN_LIMITS),
             design_controls: DesignControls::ALL,
             unsaved: false,

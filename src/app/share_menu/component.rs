@@ -1,5 +1,8 @@
 //! The menu: the forms on the left, the chosen one with its preview on the right.
 
+mod review;
+
+use super::state::CommentContent;
 use super::view::{CopyButton, ShareMenuView};
 use super::{Pane, ShareMenuMessage};
 use crate::app::run_view::component::difference;
@@ -7,7 +10,7 @@ use crate::app::ui::browser;
 use crate::app::ui::icon::{Icon, IconPath};
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
-use crate::export::share::{ChangeNote, CommentLink, Theme};
+use crate::export::share::{ChangeNote, Theme};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -165,28 +168,22 @@ fn comment(ShareMenuProps { language, menu, .. }: &ShareMenuProps) -> Html {
     let Some(result) = &menu.result else {
         return html! { <>{ preparing(*language) }<div class="sharing-early">{ diagram(*language, menu) }</div></> };
     };
-    let comment = &result.comment;
-    let notes = |is_made: bool| -> Html {
-        let notes = result.changes.iter().filter(|note| note.is_made == is_made);
-        notes.map(|note| change_note(*language, note)).collect()
-    };
-    let link = match &comment.link {
-        CommentLink::Address(address) | CommentLink::Command(address) => html! {
-            <a href={address.clone()} target="_blank" rel="noopener">{ texts::share_open(*language) }</a>
-        },
-        CommentLink::Missing(reason) => html! { { reason } },
-    };
-    html! {
-        <>
-            <div class="sharing-comment">
+    let content = match &result.content {
+        CommentContent::Review(parts) => review::parts(parts),
+        CommentContent::Run(comment, notes) => html! {
+            <>
                 <p><strong>{ &comment.verdict }</strong>{ format!(" · {}", comment.title) }</p>
-                { notes(true) }
                 <p>{ &comment.body }</p>
                 { diagram(*language, menu) }
                 <p>{ &comment.tried }</p>
-                { notes(false) }
-                <p>{ link }</p>
-            </div>
+                { for notes.iter().map(|note| change_note(*language, note)) }
+                { review::link(&comment.link, texts::share_open(*language)) }
+            </>
+        },
+    };
+    html! {
+        <>
+            <div class="sharing-comment" tabindex="0" role="group" aria-label={texts::preview(*language)}>{ content }</div>
             <details class="sharing-source" open={menu.is_refused}>
                 <summary>{ "Markdown" }</summary>
                 { source(&result.markdown, "Markdown", 12) }

@@ -1,6 +1,6 @@
 //! The result of the open run in the forms that readers take along. Computed in slices while the menu is open.
 
-use super::change::OpenedDesign;
+use super::change::CommentKind;
 use super::drawings::Drawings;
 use crate::app::core::carried;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
@@ -9,8 +9,7 @@ use crate::app::core::slices::{SLICE, Sliced};
 use crate::base::texts::Language;
 use crate::export::link::SharedView;
 use crate::export::mermaid::RunDiagram;
-use crate::export::share::{Answer, AnswerTask, ChangeNote, Comment, CommentLink, Theme};
-use crate::search::CheckStage;
+use crate::export::share::{Answer, AnswerTask, ChangeNote, Comment, CommentLink, EarlierDesign, Part, Review, Theme};
 use std::rc::Rc;
 
 /// A form in which the result is taken along.
@@ -36,13 +35,18 @@ impl Pane {
     }
 }
 
-/// The comment on one run.
+/// What *Copy for a comment* copies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedResult {
-    pub comment: Comment,
-    /// The change that was made, the promises, the best change that is offered, and the assumptions.
-    pub changes: Vec<ChangeNote>,
+    pub content: CommentContent,
     pub markdown: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CommentContent {
+    /// The comment on one run, and its notes: the promises, the best change that is offered, and the assumptions.
+    Run(Box<Comment>, Vec<ChangeNote>),
+    Review(Vec<Part>),
 }
 
 #[derive(Clone, Debug, Default)]
@@ -60,8 +64,7 @@ pub struct ShareMenuState {
     pub embed_height: Option<i32>,
     /// The running or finished job, with its run and language.
     of: Option<(Rc<LoadedScenario>, Language)>,
-    /// The design as it was opened, if it has changed.
-    opened: Option<Rc<OpenedDesign>>,
+    kind: Option<Rc<CommentKind>>,
     /// Empty once it is done.
     task: Option<Sliced<AnswerTask>>,
     pub drawings: Option<Rc<Drawings>>,
@@ -93,7 +96,7 @@ impl ShareMenuState {
         }
         self.of = of;
         (self.drawings, self.result) = (None, None);
-        self.opened = OpenedDesign::of(session).map(Rc::new);
+        self.kind = Some(Rc::new(CommentKind::of(session)));
         self.task = Some(Sliced::new(task(session)));
     }
 
@@ -111,16 +114,14 @@ impl ShareMenuState {
             .drawings
             .get_or_insert_with(|| Rc::new(Drawings::of(&task, session.language)));
 
-        let opened = self.opened.as_deref();
-        if is_done && opened.is_none_or(|opened| opened.check.advance(CheckStage::Whole, SLICE)) {
-            self.result = Some(Rc::new(SharedResult::of(
-                &task,
-                drawings.diagram.clone(),
-                opened,
-                session,
-            )));
-            self.task = None;
-        }
+        let result = match self.kind.as_deref().filter(|_| is_done) {
+            Some(CommentKind::Short) => SharedResult::of_run(&task, drawings.diagram.clone(), session),
+            Some(CommentKind::Review(earlier)) if earlier.iter().all(|earlier| earlier.advance(SLICE)) => {
+                SharedResult::of_design(&task, earlier.as_ref(), session)
+            }
+            _ => return,
+        };
+        (self.result, self.task) = (Some(Rc::new(result)), None);
     }
 }
 
@@ -143,21 +144,28 @@ fn task(session: &Session) -> AnswerTask {
 }
 
 impl SharedResult {
-    fn of(task: &AnswerTask, diagram: RunDiagram, opened: Option<&OpenedDesign>, session: &Session) -> SharedResult {
-        let language = session.language;
-        let mut notes = task.notes().clone();
-        let made = opened.map(|opened| opened.note(&task.answer, &std::mem::take(&mut notes.assumptions), session));
-        let answer = &task.answer;
+    fn of_run(task: &AnswerTask, diagram: RunDiagram, session: &Session) -> SharedResult {
+        let (answer, language) = (&task.answer, session.language);
         let link = match carried::link(&answer.text, &SharedView::default()) {
-            Ok(fragment) => CommentLink::Address(format!("{}#{fragment}", session.page)),
+            Ok(fragment) => link_to(&fragment, session),
             Err(error) => CommentLink::Missing(error.no_link_text(language)),
         };
-        let (comment, below) = Comment::new(answer, task.holding.as_ref(), notes, diagram, link, language);
-        let changes: Vec<ChangeNote> = made.into_iter().chain(below).collect();
+        let (comment, notes) = Comment::new(answer, task.holding.as_ref(), task.notes(), diagram, link, language);
         SharedResult {
-            markdown: comment.markdown(&changes, language),
-            comment,
-            changes,
+            markdown: comment.markdown(&notes, language),
+            content: CommentContent::Run(Box::new(comment), notes),
         }
     }
+
+    fn of_design(task: &AnswerTask, earlier: Option<&EarlierDesign>, session: &Session) -> SharedResult {
+        let review = Review::new(task, earlier, &|fragment| link_to(fragment, session), session.language);
+        SharedResult {
+            content: CommentContent::Review(review.parts),
+            markdown: review.markdown,
+        }
+    }
+}
+
+fn link_to(fragment: &str, session: &Session) -> CommentLink {
+    CommentLink::Address(format!("{}#{fragment}", session.page))
 }

@@ -3,10 +3,11 @@
 use super::documents::{LineRemark, SourceFile};
 use super::findings::{CheckFinding, findings};
 use super::problem::{CheckProblem, ExaminedScenario, ProblemKind};
-use super::sentences::{with_address, with_code};
+use super::sentences::with_address;
 use crate::cli::doubts::DoubtReport;
 use crate::cli::terminal::{ERROR, STRONG, WARNING, painted, print_note};
 use crate::export::share::markdown;
+use crate::export::share::markdown::with_code;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 

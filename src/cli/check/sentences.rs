@@ -1,20 +1,6 @@
 //! Writes a sentence of a finding as Markdown.
 
-use crate::base::code_spans::split_at_code;
-use crate::export::share::markdown::{code, escaped};
-
-/// As [`escaped`], but the parts between two backticks stay code.
-pub fn with_code(text: &str) -> String {
-    let mut written = String::new();
-    let mut rest = text;
-    while let Some((prose, inner, after)) = split_at_code(rest) {
-        written += &continued(&written, prose);
-        written += &code(inner);
-        rest = after;
-    }
-    let last = continued(&written, rest);
-    written + &last
-}
+use crate::export::share::markdown::{code, with_code};
 
 /// As [`with_code`], but the link or command at the end stays whole. Escaping would put an invisible character behind its `#`.
 pub fn with_address(text: &str, address: Option<&str>) -> String {
@@ -25,12 +11,6 @@ pub fn with_address(text: &str, address: Option<&str>) -> String {
         true => format!("{}<{address}>", with_code(before)),
         false => format!("{}{}", with_code(before), code(address)),
     }
-}
-
-/// Escapes prose that follows `written`, and keeps the space between them.
-fn continued(written: &str, prose: &str) -> String {
-    let has_space = !written.is_empty() && prose.starts_with(char::is_whitespace);
-    format!("{}{}", if has_space { " " } else { "" }, escaped(prose))
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ const SWEEPS_MAX: usize = 8;
 pub(super) struct AllowedSearch {
     /// The last is tried first.
     checks: Vec<StrictCheck>,
-    found: Vec<String>,
+    pub found: Vec<String>,
 }
 
 struct StrictCheck {
@@ -67,10 +67,6 @@ impl AllowedSearch {
                 .extend(said.iter().map(|what| texts::share_allowed_at(language, &points, what)));
         }
         self.checks.is_empty()
-    }
-
-    pub fn note(self, language: Language) -> Option<ChangeNote> {
-        ChangeNote::listed(texts::share_still_allowed(language), self.found)
     }
 }
 

@@ -1,7 +1,7 @@
 //! The answer as a comment for GitHub and GitLab: Markdown without headings. A reader who has never heard of Crashpoint must
 //! understand it.
 
-use super::markdown::{code, escaped, fenced};
+use super::markdown::{escaped, fenced};
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
 use crate::base::texts::{self, Language};
 use crate::export::mermaid::RunDiagram;
@@ -99,24 +99,13 @@ impl Comment {
         self
     }
 
-    /// The comment with a change that was made at its top, and the other notes in front of the link.
+    /// The comment with its notes in front of the link.
     pub fn markdown(&self, changes: &[ChangeNote], language: Language) -> String {
         let head = format!("**{}** · {}", escaped(&self.verdict), escaped(&self.title));
         let diagram = fenced("mermaid", self.diagram.text().trim_end());
-        let link = match &self.link {
-            CommentLink::Address(address) => format!("[{}]({address})", texts::share_open(language)),
-            CommentLink::Command(command) => texts::share_command(language, &code(command)),
-            CommentLink::Missing(reason) => escaped(reason),
-        };
-        let notes = |is_made: bool| {
-            changes
-                .iter()
-                .filter(move |note| note.is_made == is_made)
-                .flat_map(ChangeNote::markdown)
-        };
-        let mut paragraphs = vec![head];
-        paragraphs.extend(notes(true).chain([escaped(&self.body), diagram, escaped(&self.tried)]));
-        paragraphs.extend(notes(false).chain([link]));
+        let mut paragraphs = vec![head, escaped(&self.body), diagram, escaped(&self.tried)];
+        paragraphs.extend(changes.iter().flat_map(ChangeNote::markdown));
+        paragraphs.push(self.link.markdown(texts::share_open(language), language));
         paragraphs.retain(|paragraph| !paragraph.is_empty());
         paragraphs.join("\n\n") + "\n"
     }

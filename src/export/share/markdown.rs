@@ -1,5 +1,6 @@
 //! Texts of a scenario inside Markdown.
 
+use crate::base::code_spans::split_at_code;
 use crate::base::printable;
 
 /// An invisible character that breaks up a mention, a reference, an address or the name of an emoji. A backslash cannot: GitHub looks
@@ -66,6 +67,34 @@ pub fn code(text: &str) -> String {
         0 => format!("`{text}`"),
         _ => format!("{fence} {text} {fence}"),
     }
+}
+
+/// As [`escaped`], but the parts between two backticks stay code.
+pub fn with_code(text: &str) -> String {
+    with_code_as(text, code)
+}
+
+/// The same within a table, where a bar ends the cell even in code.
+pub(super) fn cell(text: &str) -> String {
+    with_code_as(text, |inner| code(inner).replace('|', "\\|"))
+}
+
+fn with_code_as(text: &str, code: impl Fn(&str) -> String) -> String {
+    let mut written = String::new();
+    let mut rest = text;
+    while let Some((prose, inner, after)) = split_at_code(rest) {
+        written += &continued(&written, prose);
+        written += &code(inner);
+        rest = after;
+    }
+    let last = continued(&written, rest);
+    written + &last
+}
+
+/// Escapes prose that follows `written`, and keeps the space between them.
+fn continued(written: &str, prose: &str) -> String {
+    let has_space = !written.is_empty() && prose.starts_with(char::is_whitespace);
+    format!("{}{}", if has_space { " " } else { "" }, escaped(prose))
 }
 
 /// Returns the text as a block of code in a notation, whatever backticks it has.

@@ -1,10 +1,9 @@
-//! Notes of a comment on the design behind its run: its assumptions, and changes that were made or can be made.
+//! Notes of a comment on the design behind its run: its assumptions, and changes that can be made.
 
 use super::markdown::{escaped, fenced};
 use crate::base::texts::{self, Language};
 use crate::base::xml;
-use crate::change::edits::{DiffLine, LineChange, Offer, difference};
-use crate::search::PointCount;
+use crate::change::edits::{DiffLine, LineChange, Offer};
 
 /// Lines of a difference in a comment. The link has the whole text.
 const LINES_MAX: usize = 400;
@@ -26,8 +25,6 @@ pub struct ChangeNote {
     pub difference: Vec<DiffLine>,
     /// Items below the text.
     pub(crate) list: Vec<String>,
-    /// The change was made, so it comes before the run.
-    pub(crate) is_made: bool,
     /// The text is the title of a closed block, which has the items.
     pub(crate) is_folded: bool,
 }
@@ -48,7 +45,6 @@ impl ChangeNote {
             text: sentences.join(" "),
             difference: offer.map(|offer| offer.difference.clone()).unwrap_or_default(),
             list: Vec::new(),
-            is_made: false,
             is_folded: false,
         });
         let costs = ChangeNote::folded(texts::change_costs(language), costs);
@@ -61,7 +57,6 @@ impl ChangeNote {
             text: text.to_owned(),
             difference: Vec::new(),
             list,
-            is_made: false,
             is_folded: false,
         })
     }
@@ -73,24 +68,6 @@ impl ChangeNote {
             is_folded: true,
             ..note
         })
-    }
-
-    /// A change that was made: each text with its count, and the sentences that explain it.
-    pub fn made(
-        before: (&str, PointCount),
-        now: (&str, PointCount),
-        sentences: &[String],
-        language: Language,
-    ) -> ChangeNote {
-        let count = |count: PointCount| texts::offer_count(language, &count.holding, &count.points);
-        let counts = texts::share_changed(language, &count(before.1), &count(now.1));
-        ChangeNote {
-            text: [&[counts], sentences].concat().join(" "),
-            difference: difference(before.0, now.0),
-            list: Vec::new(),
-            is_made: true,
-            is_folded: false,
-        }
     }
 
     /// A paragraph, and the difference as a block that GitHub and GitLab colour.

@@ -4,7 +4,7 @@
 use super::allowed::AllowedSearch;
 use super::answer::whole_check;
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
-use crate::base::texts::Language;
+use crate::base::texts::{self, Language};
 use crate::catalog::scenarios::{self, Preset};
 use crate::change::edits::{Offer, OfferKind, OfferSearch};
 use crate::language::parse_if_valid;
@@ -22,8 +22,13 @@ pub struct AnswerTask {
     notes: DesignNotes,
     /// Of the design itself, once it is checked.
     pub(crate) result: Option<DesignResult>,
+    /// The repeats and losses that its promises allow, a sentence each.
+    pub(super) allowed: Vec<String>,
+    pub(super) best_offer: Option<Offer>,
+    /// What the search for offers says beside them, or in their place.
+    pub(super) offer_remark: Option<String>,
     kept: Option<KeptChecks>,
-    events_max: u32,
+    pub(super) events_max: u32,
     language: Language,
 }
 
@@ -67,6 +72,9 @@ impl AnswerTask {
             others,
             notes: DesignNotes::default(),
             result: None,
+            allowed: Vec::new(),
+            best_offer: None,
+            offer_remark: None,
             events_max,
             language,
         }
@@ -80,13 +88,25 @@ impl AnswerTask {
         events_max: u32,
         language: Language,
     ) -> AnswerTask {
-        let answer = Answer::judged(text.to_owned(), Rc::new(scenario), events_max);
-        let mut task = AnswerTask::new(answer, others, None, events_max, language);
-        while !task.advance(u64::MAX) {}
+        let task = AnswerTask::as_written(text, scenario, others, events_max, language);
         AnswerTask {
             answer: task.answer.with_some_crash(events_max),
             ..task
         }
+    }
+
+    /// The same without a crash that the text does not have.
+    pub(crate) fn as_written(
+        text: &str,
+        scenario: Scenario,
+        others: Vec<OtherDesign>,
+        events_max: u32,
+        language: Language,
+    ) -> AnswerTask {
+        let answer = Answer::judged(text.to_owned(), Rc::new(scenario), events_max);
+        let mut task = AnswerTask::new(answer, others, None, events_max, language);
+        while !task.advance(u64::MAX) {}
+        task
     }
 
     /// Gives the answer its crash points while the doubts are still sought.
@@ -96,8 +116,13 @@ impl AnswerTask {
         }
     }
 
-    pub fn notes(&self) -> &DesignNotes {
-        &self.notes
+    pub fn notes(&self) -> DesignNotes {
+        let allowed = ChangeNote::listed(texts::share_still_allowed(self.language), self.allowed.clone());
+        let offered = ChangeNote::offered(self.offer_remark.clone(), self.best_offer.as_ref(), self.language);
+        DesignNotes {
+            changes: allowed.into_iter().chain(offered).collect(),
+            ..self.notes.clone()
+        }
     }
 
     /// Continues for about this much work. Returns true when everything is known, or not worth more work.
@@ -112,7 +137,7 @@ impl AnswerTask {
         match self.stage.take_if(|_| is_over) {
             Some(AnswerStage::Own(check)) => self.take_own(&check.whole()),
             Some(AnswerStage::Allowed(search)) => {
-                self.notes.changes.extend(search.note(self.language));
+                self.allowed = search.found;
                 self.begin_next();
             }
             Some(AnswerStage::Other(design, check)) => self.take_other(&design, &check),
@@ -148,11 +173,8 @@ impl AnswerTask {
     fn take_offers(&mut self, search: &OfferSearch) {
         // The comment names one other design.
         let is_new = |offer: &&Offer| offer.kind != OfferKind::Sibling || self.holding.is_none();
-        let best = search.offers().iter().find(is_new);
-        let remark = search.remark(self.language);
-        self.notes
-            .changes
-            .extend(ChangeNote::offered(remark, best, self.language));
+        self.best_offer = search.offers().iter().find(is_new).cloned();
+        self.offer_remark = search.remark(self.language);
     }
 
     fn begin_next(&mut self) {

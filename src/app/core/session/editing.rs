@@ -121,6 +121,7 @@ impl Session {
             self.begin_document();
             self.selected = None;
             self.load(text.into());
+            self.linked_document = Some(self.document);
         }
         self.unsaved = false;
         self.playing = false;
@@ -232,9 +233,9 @@ impl Session {
     }
 
     /// Changes the text as an offer says, and remembers the design before.
-    pub fn revise(&mut self, offer: Rc<Offer>) {
-        let text = offer.text.as_str().into();
-        let revision = Revision::after(self.revision.as_deref(), &self.text, offer);
+    pub fn revise(&mut self, offer: &Offer) {
+        let text: Rc<str> = offer.text.as_str().into();
+        let revision = Revision::after(self.revision.as_deref(), &self.text, text.clone());
         self.edit(text);
         (self.revision, self.is_program_unread) = (Some(Rc::new(revision)), true);
     }

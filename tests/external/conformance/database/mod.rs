@@ -2,12 +2,14 @@
 //!
 //! `engine` and `postgres` play a `history` and return a `transcript`. `cases` has model-written histories, `generate`
 //! random ones, and `formulas` random arithmetic; `shrink` minimises a history that disagrees, `serializability` looks for an equivalent serial order.
+//! `deployment` runs the SQL that a review gives to a team.
 //!
 //! Nothing is excused. Where PostgreSQL's own behaviour varies, the engine plays every variant: the order of statements that one
 //! step wakes. Rows without `order by` are sorted, and PostgreSQL is told to use an index where it can, because its choice for a
 //! small table depends on statistics.
 
 mod deadlock_checks;
+mod deployment;
 mod engine;
 mod formulas;
 mod generate;
@@ -93,6 +95,7 @@ async fn compare_all(server: &Postgres, options: &Options) -> Result<Summary, Pl
     );
     let mut cases = harness.run_written_out(server, options).await?;
     if options.only.is_none() {
+        cases.extend(deployment::cases(server).await?);
         // In parallel: while one database waits for a deadlock check, the others continue.
         let all = (0..DATABASES).map(|number| run_generated(server, number, options));
         let mut found: Vec<(u64, Case)> = Vec::new();

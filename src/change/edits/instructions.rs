@@ -1,0 +1,160 @@
+//! Turns the difference of two designs into what a team has to change, service by service.
+//!
+//! It reads only the two texts, so it does not matter whether an offer, a switch or the keyboard made the change. The lines of each
+//! handler are compared. The textbook patterns get an [`Instruction`] of their own, and each other difference is given as lines.
+
+mod declarations;
+mod handler_change;
+mod handler_name;
+mod lines;
+mod storage;
+
+pub(crate) use handler_name::HandlerName;
+pub(crate) use lines::on_one_line;
+pub(crate) use storage::{DatabaseStorage, OutboxTable, storage};
+
+use super::reading::editable::Editable;
+use super::reading::outbox::{Outbox, outboxes};
+use crate::language::outline::Block;
+use crate::model::program::Scenario;
+
+/// One thing to do. Lines and fields are as the text has them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Instruction {
+    /// All writes of the handler share a transaction.
+    OneTransaction,
+    Transaction {
+        first: String,
+        last: String,
+    },
+    Inbox {
+        consumer: String,
+        id: String,
+    },
+    /// The message or call goes into the outbox, and is no longer sent by the handler.
+    Outbox {
+        target: String,
+        is_call: bool,
+    },
+    /// A request that the handler still makes itself, now that it has a new transaction.
+    DirectSend {
+        target: String,
+        is_call: bool,
+        is_before_commit: bool,
+    },
+    NewField {
+        target: String,
+        field: String,
+    },
+    IdempotencyKey {
+        party: String,
+        key: String,
+    },
+    DeadLetterQueue {
+        queue: String,
+    },
+    Database {
+        name: String,
+    },
+    Add {
+        line: String,
+        behind: Option<String>,
+    },
+    Move {
+        line: String,
+        behind: Option<String>,
+    },
+    Replace {
+        old: String,
+        new: String,
+    },
+    Remove {
+        line: String,
+    },
+}
+
+/// The instructions for one handler, or for a service, database, broker or outside party as a whole. Never empty.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct PartChange {
+    pub part: String,
+    pub handler: Option<HandlerName>,
+    pub instructions: Vec<Instruction>,
+}
+
+/// A design as this module reads it.
+struct Design<'d> {
+    editable: &'d Editable<'d>,
+    /// Those of the textbook form, which the review can explain in general.
+    outboxes: Vec<Outbox<'d>>,
+}
+
+impl<'d> Design<'d> {
+    fn new(editable: &'d Editable<'d>) -> Design<'d> {
+        let mut outboxes = outboxes(editable);
+        outboxes.retain(|outbox| outbox.has_own_form() && outbox.relay().trigger.is("every"));
+        Design { editable, outboxes }
+    }
+
+    fn service(&self, name: &str) -> Option<&'d Block<'d>> {
+        self.editable.declared("service").find(|other| other.name() == name)
+    }
+
+    fn outbox_of_relay(&self, trigger: &Block<'_>) -> Option<&Outbox<'d>> {
+        let mut outboxes = self.outboxes.iter();
+        outboxes.find(|outbox| outbox.relay().trigger.line == trigger.line)
+    }
+
+    /// True for a service that is nothing but the relay of an outbox.
+    fn is_relay(&self, service: &Block<'_>) -> bool {
+        let mut triggers = service.children.iter();
+        triggers.all(|trigger| self.outbox_of_relay(trigger).is_some())
+    }
+}
+
+/// The changes of the services in the order of the new text, then those of the other declarations.
+pub(crate) fn instructions(before: (&str, &Scenario), after: (&str, &Scenario)) -> Vec<PartChange> {
+    let editables = [before, after].map(|(text, scenario)| Editable::new(text, scenario));
+    let (before, after) = (Design::new(&editables[0]), Design::new(&editables[1]));
+
+    let mut changes = Vec::new();
+    for service in after.editable.declared("service") {
+        changes.extend(service_changes(&before, &after, service));
+    }
+    changes.extend(declarations::changes(&before, &after));
+    changes.retain(|change| !change.instructions.is_empty());
+    changes
+}
+
+fn service_changes(before: &Design<'_>, after: &Design<'_>, service: &Block<'_>) -> Vec<PartChange> {
+    let Some(old_service) = before.service(service.name()) else {
+        return Vec::new();
+    };
+    let mut of_service = declarations::head_change(before, after, old_service, service);
+    let mut of_handlers = Vec::new();
+    for handler in &service.children {
+        let name = HandlerName::of(service, handler);
+        match name.find(before.editable) {
+            Some(old) => of_handlers.push((Some(name), handler_change::between(before, old, after, handler))),
+            None => of_service.push(Instruction::Add {
+                line: on_one_line(after.editable, handler),
+                behind: None,
+            }),
+        }
+    }
+    let old_handlers = old_service.children.iter();
+    let removed = old_handlers.filter(|old| HandlerName::of(old_service, old).find(after.editable).is_none());
+    of_service.extend(removed.map(|old| Instruction::Remove {
+        line: before.editable.code(&old.words),
+    }));
+
+    let change = |(handler, instructions)| PartChange {
+        part: service.name().to_owned(),
+        handler,
+        instructions,
+    };
+    [(None, of_service)]
+        .into_iter()
+        .chain(of_handlers)
+        .map(change)
+        .collect()
+}

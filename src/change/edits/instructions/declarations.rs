@@ -1,0 +1,127 @@
+//! The changes outside of handlers: services that come or go, tables, queues and outside parties.
+
+use super::lines::on_one_line;
+use super::storage::is_inbox;
+use super::{Design, Instruction, PartChange};
+use crate::language::outline::{Block, Words};
+use crate::search::Assumption;
+
+const KINDS: [&str; 4] = ["service", "database", "broker", "outside"];
+
+impl Design<'_> {
+    /// The columns by which an outside party drops a repeated call.
+    pub(super) fn key_of(&self, name: &str) -> Option<String> {
+        let mut assumptions = Assumption::all(&self.editable.scenario.program).into_iter();
+        assumptions.find_map(|assumption| match assumption {
+            Assumption::IdempotencyKey { party, key } if *party == *name => Some(key),
+            _ => None,
+        })
+    }
+
+    /// True for what the review explains in general: an inbox, an outbox, its relay, and a database that has nothing else.
+    fn is_pattern(&self, block: &Block<'_>) -> bool {
+        let has_only_patterns = block.is("database") && block.children.iter().all(|table| self.is_pattern(table));
+        has_only_patterns
+            || block.is("service") && self.is_relay(block)
+            || is_inbox(self.editable, block)
+            || self.outboxes.iter().any(|outbox| outbox.declaration.line == block.line)
+    }
+
+    fn has_dead_letter_queue(&self, line: &Block<'_>) -> bool {
+        let mut queues = self.editable.queues();
+        queues.any(|(block, queue)| block.line == line.line && queue.has_dead_letter_queue())
+    }
+}
+
+pub(super) fn changes(before: &Design<'_>, after: &Design<'_>) -> Vec<PartChange> {
+    let change = |block: &Block<'_>, instructions| PartChange {
+        part: block.name().to_owned(),
+        handler: None,
+        instructions,
+    };
+    let mut changes = Vec::new();
+    for kind in KINDS {
+        for new in after.editable.declared(kind) {
+            let instructions = match before.editable.declared(kind).find(|old| old.name() == new.name()) {
+                Some(_) if kind == "service" => continue,
+                Some(old) => [
+                    head_change(before, after, old, new),
+                    member_changes(before, after, old, new),
+                ]
+                .concat(),
+                None => Vec::from_iter(added(after, new)),
+            };
+            changes.push(change(new, instructions));
+        }
+        let is_gone = |old: &&Block<'_>| after.editable.declared(kind).all(|new| new.name() != old.name());
+        for old in before.editable.declared(kind).filter(is_gone) {
+            let line = before.editable.code(&old.words);
+            changes.push(change(old, vec![Instruction::Remove { line }]));
+        }
+    }
+    changes
+}
+
+/// The change of the first line of a declaration. The handlers that call an outside party speak of its new key.
+pub(super) fn head_change(
+    before: &Design<'_>,
+    after: &Design<'_>,
+    old: &Block<'_>,
+    new: &Block<'_>,
+) -> Vec<Instruction> {
+    let (old_line, new_line) = (before.editable.code(&old.words), after.editable.code(&new.words));
+    let key = after.key_of(new.name()).filter(|_| new.is("outside"));
+    if old_line == new_line || key.is_some() && key != before.key_of(new.name()) {
+        return Vec::new();
+    }
+    match new.words.behind("on") {
+        Some([name]) if new.is("service") && !old.words.has("on") => vec![Instruction::Database {
+            name: name.text.to_owned(),
+        }],
+        _ => vec![Instruction::Replace {
+            old: old_line,
+            new: new_line,
+        }],
+    }
+}
+
+fn added(after: &Design<'_>, new: &Block<'_>) -> Option<Instruction> {
+    (!after.is_pattern(new)).then(|| Instruction::Add {
+        line: on_one_line(after.editable, new),
+        behind: None,
+    })
+}
+
+/// Members are paired by their first two words: `table orders`, `queue placed`.
+fn member_changes(before: &Design<'_>, after: &Design<'_>, old: &Block<'_>, new: &Block<'_>) -> Vec<Instruction> {
+    let old_line = |member: &Block<'_>| on_one_line(before.editable, member);
+    let new_line = |member: &Block<'_>| on_one_line(after.editable, member);
+    let is_in_old = |member: &Block<'_>| old.children.iter().any(|other| old_line(other) == new_line(member));
+    let is_in_new = |member: &Block<'_>| new.children.iter().any(|other| new_line(other) == old_line(member));
+    let mut removed = Vec::from_iter(old.children.iter().filter(|member| !is_in_new(member)));
+
+    let mut instructions = Vec::new();
+    for member in new.children.iter().filter(|member| !is_in_old(member)) {
+        let is_namesake = |other: &&Block<'_>| other.is(member.words[0].text) && other.name() == member.name();
+        let earlier = removed.iter().position(is_namesake).map(|place| removed.remove(place));
+        instructions.extend(match earlier {
+            Some(_) if after.is_pattern(member) => None,
+            Some(earlier) if after.has_dead_letter_queue(member) && !before.has_dead_letter_queue(earlier) => {
+                Some(Instruction::DeadLetterQueue {
+                    queue: new_line(member),
+                })
+            }
+            Some(earlier) => Some(Instruction::Replace {
+                old: old_line(earlier),
+                new: new_line(member),
+            }),
+            None => added(after, member),
+        });
+    }
+    instructions.extend(
+        removed
+            .into_iter()
+            .map(|member| Instruction::Remove { line: old_line(member) }),
+    );
+    instructions
+}

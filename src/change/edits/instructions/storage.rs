@@ -1,0 +1,72 @@
+//! The outboxes and inboxes of a design, for the SQL that deploys them.
+
+use super::Design;
+use super::lines::Request;
+use crate::change::edits::reading::editable::{Editable, tables};
+use crate::change::edits::reading::outbox::Outbox;
+use crate::change::edits::reading::words::{action, is_about};
+use crate::change::edits::writing::inbox_lines::INBOX_COLUMNS;
+use crate::language::outline::{Block, Outline};
+use crate::model::program::Scenario;
+
+/// A database with at least one outbox or inbox. Names of tables are as the text has them, perhaps in quotes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct DatabaseStorage {
+    pub database: String,
+    pub outboxes: Vec<OutboxTable>,
+    pub inboxes: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct OutboxTable {
+    pub name: String,
+    /// Each queue, topic or called party, with the name and the SQL type of each field.
+    pub targets: Vec<(String, Vec<(String, &'static str)>)>,
+    /// Its relay marks a row before it sends it, and so loses what it would otherwise repeat.
+    pub marks_first: bool,
+}
+
+pub(crate) fn storage(text: &str, scenario: &Scenario) -> Vec<DatabaseStorage> {
+    let editable = Editable::new(text, scenario);
+    let design = Design::new(&editable);
+    let of_database = |database: &Block<'_>| {
+        let outboxes = design
+            .outboxes
+            .iter()
+            .filter(|outbox| outbox.database.line == database.line);
+        let inboxes = tables(database).filter(|(_, table)| is_inbox(&editable, table));
+        DatabaseStorage {
+            database: database.name().to_owned(),
+            outboxes: outboxes.map(|outbox| outbox_table(&editable, outbox)).collect(),
+            inboxes: inboxes.map(|(name, _)| name.to_owned()).collect(),
+        }
+    };
+    let all = editable.declared("database").map(of_database);
+    all.filter(|storage| !storage.outboxes.is_empty() || !storage.inboxes.is_empty())
+        .collect()
+}
+
+pub(super) fn is_inbox(outline: &Outline<'_>, declaration: &Block<'_>) -> bool {
+    outline.code(&declaration.words).ends_with(INBOX_COLUMNS)
+}
+
+fn outbox_table(editable: &Editable<'_>, outbox: &Outbox<'_>) -> OutboxTable {
+    let relay = outbox.relay();
+    let target = |request: Request| {
+        let typed = |(name, _): &(String, String)| (name.clone(), editable.field_type(&request.target, name));
+        (request.target.clone(), request.fields.iter().map(typed).collect())
+    };
+    let requests = relay
+        .sends
+        .iter()
+        .filter_map(|send| Request::of(editable, action(send)));
+    let mut lines = relay.trigger.descendants().into_iter();
+    let mark = lines.find(|line| editable.writes(line) && is_about(action(line), outbox.name));
+    let mut declared = tables(outbox.database);
+    let written = declared.find(|(_, table)| table.line == outbox.declaration.line);
+    OutboxTable {
+        name: written.map_or(outbox.name, |(name, _)| name).to_owned(),
+        targets: requests.map(target).collect(),
+        marks_first: mark.is_some_and(|mark| mark.line < relay.sends[0].line),
+    }
+}
