@@ -1,7 +1,7 @@
 ## Das Review: der Kommentar zu einem eigenen Entwurf
 
 review-head = { $title }: { $counts }.
-review-head-changed = { $title }. Vorher: { $word }, { $before }. Jetzt: { $now }.
+review-head-changed = { $title }. Vorher: { $word }, { $before }. Nach der Änderung: { $now }.
 review-not-counted = die Absturzstellen wurden nicht gezählt
 review-service = Service
 review-fault = Störung und Schritt
@@ -31,7 +31,7 @@ review-cure-below = die Änderungen unten
 review-cure-in-part = { $cure } (nicht nachgewiesen)
 review-cure-at = { $cure } in { $service }
 review-cure-order = andere Reihenfolge der Schritte
-review-cure-lines = geänderte Anweisungen
+review-accept = das Risiko akzeptieren
 review-offer-lines = Die Zeilen dieser Änderung und was sie kostet
 
 ## Was zu ändern ist
@@ -41,9 +41,10 @@ review-one-transaction = Alle Schreibzugriffe in einer Transaktion ausführen.
 review-transaction = Die Schritte von `{ $first }` bis `{ $last }` in einer Transaktion ausführen.
 review-own-transaction = `{ $line }` in einer eigenen Transaktion ausführen.
 review-step-inbox = Zuerst `{ $id }` in die Inbox eintragen, als Consumer `{ $consumer }`.
+review-step-inbox-id = Zuerst die ID der Nachricht in die Inbox eintragen, als Consumer `{ $consumer }`.
 review-step-outbox = { $request ->
-    [call] Den Aufruf von `{ $target }` in die Outbox eintragen, statt ihn hier auszuführen.
-   *[message] `{ $target }` in die Outbox eintragen, statt die Nachricht zu senden.
+    [call] Statt `{ $target }` aufzurufen, den Aufruf in der Transaktion in die Outbox eintragen.
+   *[message] Statt an `{ $target }` zu senden, die Nachricht in der Transaktion in die Outbox eintragen.
 }
 review-send-before-commit = { $request ->
     [call] `{ $target }` vor dem Commit aufrufen.
@@ -54,20 +55,23 @@ review-send-after-commit = { $request ->
    *[message] `{ $target }` nach dem Commit senden.
 }
 review-new-field = `{ $field }` an `{ $target }` mitsenden.
-review-key = Jedem Aufruf von `{ $party }` einen Idempotenzschlüssel aus `{ $key }` mitgeben, einer Wiederholung denselben.
-review-dead-letters = Nachrichten, deren Versuche aufgebraucht sind, in einer Dead-Letter-Queue aufbewahren: `{ $queue }`.
+review-key = Jeder Aufruf von `{ $party }` braucht einen Idempotenzschlüssel aus diesem Namen und `{ $key }`, bei jeder Wiederholung denselben.
+review-dead-letters = Für `{ $queues }` eine Dead-Letter-Queue einrichten. Sie nimmt die Nachrichten auf, die abgelehnt werden oder deren Versuche aufgebraucht sind.
 review-database = Eine eigene Datenbank anlegen: `{ $name }`.
 review-add = `{ $line }` hinzufügen.
 review-add-behind = Nach `{ $behind }` einfügen: `{ $line }`.
+review-add-first = Am Anfang einfügen: `{ $line }`.
+review-enclose = Die Schritte in einen Block fassen: `{ $block }`.
 review-move-first = `{ $line }` an den Anfang verschieben.
 review-move-behind = `{ $line }` hinter `{ $behind }` verschieben.
 review-replace = `{ $old }` durch `{ $new }` ersetzen.
 review-remove = `{ $line }` entfernen.
 review-relay = Relay
-review-relay-explained = Für jede Outbox ({ $databases }) läuft eines. Es sendet die offenen Zeilen der Reihe nach und markiert eine Zeile erst, wenn der Empfänger sie bestätigt hat. Nach einem Fehler versucht es dieselbe Zeile erneut.
-review-relay-marks-first = Das Relay von { $databases } markiert eine Zeile und committet, bevor es sie sendet, und versucht sie nie ein zweites Mal.
+review-relay-explained = Für jede Outbox läuft eines: { $relays }. Es fragt regelmäßig ab, sendet die offenen Zeilen der Reihe nach und markiert eine Zeile erst, wenn der Empfänger sie bestätigt hat. Nach einem Fehler beginnt die nächste Abfrage mit dieser Zeile. IDs und Schlüssel stammen aus der Zeile, eine Wiederholung hat also dieselben.
+review-relay-marks-first = Für { $relays } gilt: eine Zeile vor dem Senden markieren und committen, und sie nie ein zweites Mal versuchen.
+review-relay-on = { $relay } auf `{ $database }`
 review-inbox = Inbox
-review-inbox-explained = Steht die ID schon darin: Rollback, und die Arbeit überspringen. In beiden Fällen die Nachricht zuletzt bestätigen. Bei jedem anderen Fehler: Rollback, und nicht bestätigen.
+review-inbox-explained = Steht die ID schon darin: Rollback, und die Arbeit überspringen. In beiden Fällen erst im letzten Schritt bestätigen oder antworten. Bei jedem anderen Fehler: Rollback, und nicht bestätigen.
 
 ## Worauf das Ergebnis beruht
 
@@ -79,9 +83,9 @@ review-risk = Akzeptiertes Risiko: { $risk }
 review-sql = Das SQL dazu (PostgreSQL)
 review-sql-database = In der Datenbank `{ $database }`:
 review-sql-insert = In der Transaktion der Arbeit, eine Zeile je Nachricht oder Aufruf
-review-sql-fetch = Das Relay, in einer Transaktion. Ein zweites Relay wartet an der Sperre, so bleibt die Reihenfolge erhalten.
-review-sql-mark = Je Zeile: senden, auf die Bestätigung warten, markieren. Commit am Ende oder beim ersten Fehler.
-review-sql-mark-first = Jede Zeile einzeln: markieren, Commit, dann senden.
+review-sql-fetch = Das Relay: eine Transaktion je Zeile, bis keine mehr offen ist. Ein zweites Relay wartet an der Sperre, so bleibt die Reihenfolge erhalten.
+review-sql-mark = Die Zeile senden, auf die Bestätigung warten, markieren, Commit.
+review-sql-mark-first = Die Zeile markieren, Commit, dann senden.
 review-sql-clean-outbox = Aufräumen, einmal am Tag
 review-sql-inbox = Als Erstes in der Transaktion der Arbeit. Wird keine Zeile eingefügt, ist die Nachricht eine Wiederholung.
 review-sql-clean-inbox = Aufräumen, einmal am Tag. Eine ID muss bleiben, solange ihre Nachricht noch einmal kommen kann.
@@ -91,15 +95,16 @@ review-sql-clean-inbox = Aufräumen, einmal am Tag. Eine ID muss bleiben, solang
 review-tests = Ein Test für jeden Fehler
 review-tests-start = Jeder Test beginnt mit leeren Tabellen und Queues; alle Services und Relays laufen. Dann bekommt er diese Zeilen und Anfragen (`at` ist die Zeit seit dem Start):
 review-tests-end = Warten, bis keine Nachricht und keine Zeile einer Outbox mehr offen ist. Ohne Störung muss dann Folgendes vorhanden sein:
-review-tests-faults = Die Störungen
+review-tests-faults = Ein Absturz vor dem Commit macht nur die Transaktion rückgängig: Die Anfrage scheitert, oder die Nachricht kommt erneut. Ein Test beendet den Prozess deshalb nach dem Commit, oder im Relay, das den Schritt übernommen hat. Den Prozess sofort neu starten; der Broker stellt erneut zu, was nicht bestätigt wurde.
+review-test-relays = Außerdem jedes Relay nach jeder Art von Nachricht oder Aufruf hart beenden, bevor es die Zeile markiert. Das Ergebnis muss dasselbe sein wie ohne Störung, außer wo eine Wiederholung erlaubt ist.
 review-test = Test { $number }.
-review-test-kill = { $service } hart beenden: { $handler }, direkt { $place }, beim { $time }. Mal. Vor der nächsten Anfrage neu starten.
+review-test-kill = { $service } hart beenden: { $handler }, direkt { $place }, beim { $time }. Mal.
 review-test-trial = Dafür sorgen, dass { $condition }.
 review-test-plain = Keine Störung auslösen.
 review-test-other = Diese Störung auslösen: { $fault }.
 review-test-usual-end = Das Ergebnis muss dasselbe sein wie ohne Störung.
 review-test-other-end = Das Ergebnis muss dasselbe sein wie ohne Störung, außer: { $state }.
-review-test-earlier = Das darf nicht mehr passieren: { $harm }
+review-test-earlier = Vor der Änderung: { $harm }
 review-end-count = { $kind ->
     [table] { $count ->
         [one] 1 Zeile
@@ -117,8 +122,9 @@ review-end-count = { $kind ->
 
 ## Der Link
 
-review-design-now = Der ganze Entwurf nach der Änderung
+review-design-now = Der simulierte Entwurf nach der Änderung
+review-design-note = Hier stehen die Bedingungen und die Felder der Nachrichten. Outbox und Inbox bitte nach dem SQL oben anlegen: Ihr Modell hier ist einfacher.
 review-compare = Beide Entwürfe vergleichen, im Simulator Crashpoint
-review-no-link = Das ist zu lang für einen Link. Zum Ausprobieren den Text unten in den Simulator Crashpoint einfügen.
+review-no-link = { $reason } Zum Ausprobieren den Text unten in den Simulator Crashpoint einfügen.
 review-text-before = Der Text vor der Änderung
 review-text = Der Text zum Einfügen

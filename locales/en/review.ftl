@@ -3,7 +3,7 @@
 # Arguments: $counts, $title
 review-head = { $title }: { $counts }.
 # Arguments: $before, $now, $title, $word
-review-head-changed = { $title }. Before: { $word }, { $before }. Now: { $now }.
+review-head-changed = { $title }. Before: { $word }, { $before }. After the change: { $now }.
 review-not-counted = the crash points were not counted
 review-service = Service
 review-fault = Fault and step
@@ -36,7 +36,7 @@ review-cure-in-part = { $cure } (not proven)
 # Arguments: $cure, $service
 review-cure-at = { $cure } in { $service }
 review-cure-order = other order of steps
-review-cure-lines = changed statements
+review-accept = accept the risk
 review-offer-lines = The lines of this change, and its costs
 
 ## What to change
@@ -48,10 +48,11 @@ review-transaction = Run the steps from `{ $first }` to `{ $last }` in one trans
 review-own-transaction = Run `{ $line }` in a transaction of its own.
 # Arguments: $consumer, $id
 review-step-inbox = First insert `{ $id }` into the inbox, as consumer `{ $consumer }`.
+review-step-inbox-id = First insert the id of the message into the inbox, as consumer `{ $consumer }`.
 # Arguments: $request, $target
 review-step-outbox = { $request ->
-    [call] Insert the call to `{ $target }` into the outbox, and do not make it here.
-   *[message] Insert `{ $target }` into the outbox, and do not publish it.
+    [call] Where it calls `{ $target }`, insert that call into the outbox instead, in the transaction.
+   *[message] Where it publishes `{ $target }`, insert that message into the outbox instead, in the transaction.
 }
 # Arguments: $request, $target
 review-send-before-commit = { $request ->
@@ -64,14 +65,16 @@ review-send-after-commit = { $request ->
    *[message] Publish `{ $target }` after the commit.
 }
 # Arguments: $field, $target
-review-new-field = Send `{ $field }` to `{ $target }`.
+review-new-field = Also send `{ $field }` to `{ $target }`.
 # Arguments: $key, $party
-review-key = Give each call to `{ $party }` an idempotency key made of `{ $key }`, and a repeat the same one.
-review-dead-letters = Keep the messages that use up their attempts in a dead-letter queue: `{ $queue }`.
+review-key = Each call to `{ $party }` needs an idempotency key made of that name and `{ $key }`, the same in each repeat.
+review-dead-letters = Add a dead-letter queue to `{ $queues }`, for the messages that are rejected or use up their attempts.
 review-database = Give it a database, `{ $name }`.
 review-add = Add `{ $line }`.
 # Arguments: $behind, $line
 review-add-behind = After `{ $behind }`, add `{ $line }`.
+review-add-first = At the start, add `{ $line }`.
+review-enclose = Put the steps into a block: `{ $block }`.
 review-move-first = Move `{ $line }` to the start.
 # Arguments: $behind, $line
 review-move-behind = Move `{ $line }` behind `{ $behind }`.
@@ -79,10 +82,12 @@ review-move-behind = Move `{ $line }` behind `{ $behind }`.
 review-replace = Replace `{ $old }` with `{ $new }`.
 review-remove = Remove `{ $line }`.
 review-relay = Relay
-review-relay-explained = Run one for each outbox ({ $databases }). It sends the unsent rows in order, and marks a row only after the receiver has confirmed it. After an error it tries that row again.
-review-relay-marks-first = The relay of { $databases } marks a row and commits before it sends it, and never tries it again.
+review-relay-explained = Run one for each outbox: { $relays }. It polls, sends the unsent rows in order, and marks a row only after the receiver has confirmed it. After an error it begins with that row at its next poll. Ids and keys come from the row, so a repeat has the same ones.
+review-relay-marks-first = For { $relays }: mark a row and commit before it is sent, and never try it again.
+# Arguments: $database, $relay
+review-relay-on = { $relay } on `{ $database }`
 review-inbox = Inbox
-review-inbox-explained = If the id is already there, roll back and skip the work. In both cases acknowledge the message last. After any other error, roll back and do not acknowledge.
+review-inbox-explained = If the id is already there, roll back and skip the work. In both cases acknowledge or answer as the last step. After any other error, roll back and do not acknowledge.
 
 ## What it rests on
 
@@ -94,9 +99,9 @@ review-risk = Accepted risk: { $risk }
 review-sql = The SQL to run (PostgreSQL)
 review-sql-database = In the database `{ $database }`:
 review-sql-insert = In the transaction of the work, one row for each message or call
-review-sql-fetch = The relay, in a transaction. A second relay waits at the lock, so the order is kept.
-review-sql-mark = For each row: send it, wait for the confirmation, and mark it. Commit at the end, or at the first error.
-review-sql-mark-first = Take one row at a time: mark it, commit, and then send it.
+review-sql-fetch = The relay: one transaction for each row, until none is left. A second relay waits at the lock, so the order is kept.
+review-sql-mark = Send the row, wait for the confirmation, mark it, and commit.
+review-sql-mark-first = Mark the row, commit, and then send it.
 review-sql-clean-outbox = Clean-up, once a day
 review-sql-inbox = First in the transaction of the work. If it inserts no row, the message is a repeat.
 review-sql-clean-inbox = Clean-up, once a day. Keep an id for as long as its message can come again.
@@ -106,20 +111,21 @@ review-sql-clean-inbox = Clean-up, once a day. Keep an id for as long as its mes
 review-tests = One test for each failure
 review-tests-start = Start each test with empty tables and queues, and with all services and relays running. Then give it these rows and requests (`at` is the time since the start):
 review-tests-end = Wait until no message or outbox row is left to process. Without a fault, this must be there:
-review-tests-faults = The faults
+review-tests-faults = A crash before a commit only undoes the transaction: the request fails, or the message comes again. So a test kills after the commit, or in the relay that has taken over the step. Start a killed process again at once; the broker delivers again what was not acknowledged.
+review-test-relays = Also kill each relay after each kind of message or call, before it marks the row. The end must be as without a fault, except where a repeat is allowed.
 review-test = Test { $number }.
 # Arguments: $handler, $place, $service, $time
 review-test-kill = Kill { $service } { $handler }, right { $place }{ $time ->
     [1] , the first time that it gets there
     [2] , the second time that it gets there
    *[other] , when it has got there { $time } times
-}. Start it again before the next request.
+}.
 review-test-trial = Arrange that { $condition }.
 review-test-plain = Add no fault.
 review-test-other = Cause this fault: { $fault }.
 review-test-usual-end = The end must be as without a fault.
 review-test-other-end = The end must be as without a fault, except: { $state }.
-review-test-earlier = This must not happen again: { $harm }
+review-test-earlier = Before the change: { $harm }
 # Arguments: $count, $kind, $name
 review-end-count = { $kind ->
     [table] { $count ->
@@ -127,9 +133,9 @@ review-end-count = { $kind ->
        *[other] { $count } rows
     } in `{ $name }`
     [outside] { $count ->
-        [one] 1 call that `{ $name }` has
-       *[other] { $count } calls that `{ $name }` has
-    } carried out
+        [one] 1 call
+       *[other] { $count } calls
+    } that took effect at `{ $name }`
    *[other] { $count ->
         [one] 1 message
        *[other] { $count } messages
@@ -138,8 +144,9 @@ review-end-count = { $kind ->
 
 ## The link
 
-review-design-now = The whole design after the change
+review-design-now = The simulated design after the change
+review-design-note = Read the conditions and the fields of the messages here. Build outbox and inbox from the SQL above: this model of them is simpler.
 review-compare = Compare both designs in Crashpoint, a simulator
-review-no-link = This is too long for a link. To try it, paste the text below into Crashpoint, a simulator.
+review-no-link = { $reason } To try it, paste the text below into Crashpoint, a simulator.
 review-text-before = The text before the change
 review-text = The text to paste

@@ -9,7 +9,7 @@ mod update;
 pub mod view;
 
 use crate::app::core::session::Overlay;
-pub use state::{Pane, ShareMenuState};
+pub use state::{CommentContent, Pane, ShareMenuState};
 pub use update::{ShareMenuMessage, update};
 
 pub const DIALOG: Overlay = Overlay::Dialog("share");

@@ -169,7 +169,7 @@ fn everything_that_is_shared_says_draft() {
         let sharing = view(&model).share_menu;
         let result = sharing.result.clone().expect("a result");
         assert!(
-            result.comment.verdict.starts_with(&format!("? {word} · ")),
+            result.markdown.starts_with(&format!("**? {word} · ")),
             "{}",
             result.markdown
         );

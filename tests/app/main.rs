@@ -58,6 +58,7 @@ mod random;
 mod random_user;
 mod real_size;
 mod renaming;
+mod reviews;
 mod same_as_link;
 #[path = "../support/sample.rs"]
 mod sample;

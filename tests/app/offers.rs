@@ -169,20 +169,21 @@ fn a_step_says_what_still_fails_and_the_result_leads_on_from_there() {
 }
 
 #[test]
-fn the_comment_has_the_counts_and_the_lines_of_a_change_before_and_after_it_is_taken() {
+fn the_comment_has_the_offer_before_it_is_taken_and_its_steps_afterwards() {
     let mut model = text(&consumer());
-    let offered = comment(&mut model);
+    let offered = comment(&mut model).replace('\\', "");
     let taken = take_first(&mut model);
+    assert!(
+        offered.contains(&taken.counts) && offered.contains(&taken.sentence),
+        "{offered}"
+    );
+    assert!(
+        offered.contains("```diff\n") && !offered.contains("What to change"),
+        "{offered}"
+    );
     let made = comment(&mut model);
-    for comment in [&offered, &made] {
-        let plain = comment.replace('\\', "");
-        assert!(
-            plain.contains(&taken.counts) && plain.contains(&taken.sentence),
-            "{comment}"
-        );
-        assert!(comment.contains("```diff\n") && comment.contains("\n+ "), "{comment}");
-    }
-    assert!(made.contains("The design was changed.") && !offered.contains("The design was changed."));
+    let counts = "Before: Duplicate, 6 of 7 crash points hold. After the change: 8 of 8 crash points hold.";
+    assert!(made.contains(counts) && made.contains("into the inbox"), "{made}");
 }
 
 #[test]

@@ -97,7 +97,7 @@ fn surfaces(design: &str) -> (Vec<(String, String)>, Vec<bool>) {
     update(&mut model, Command::Show(Some(share_menu::DIALOG)));
     finish(&mut model);
     let shared = view(&model).share_menu.result.clone().expect("a result");
-    green.push(shared.comment.verdict.starts_with('✓'));
+    green.push(shared.markdown.starts_with("**✓"));
     said.extend([
         ("comment".to_owned(), shared.markdown.clone()),
         (
@@ -244,11 +244,10 @@ fn a_comment_is_not_green_if_the_faults_leave_nothing_to_check() {
     update(&mut model, Command::Act("share"));
     finish(&mut model);
     let shown = view(&model);
-    let comment = &shown.share_menu.result.as_ref().expect("a result").comment;
+    let comment = &shown.share_menu.result.as_ref().expect("a result").markdown;
     assert!(
-        shown.verdict.is_grey && comment.verdict.starts_with('?'),
-        "{}",
-        comment.verdict
+        shown.verdict.is_grey && comment.starts_with("**∅ Nothing promised"),
+        "{comment}"
     );
 }
 

@@ -39,15 +39,13 @@ fn the_comment_has_the_whole_change_also_after_a_reload() {
     let mut reloaded = open_at(&model.session.link);
     for comment in [comment(&mut model), comment(&mut reloaded)] {
         for part in [
-            "6 of 10 → 15 of 15",
-            "- Before: Lost.",
-            "- Outbox (Signup): off → on",
-            "- Idempotency key (Stripe): off → on",
-            "- The promise about SendGrid was weakened",
-            "+service Relay",
-            "+outside Stripe (id int unique)",
+            "Before: Lost, 6 of 10 crash points hold. After the change: 15 of 15",
+            "into the outbox instead",
+            "Each call to `Stripe` needs an idempotency key",
+            "| accepted as a risk |",
+            "service Relay",
             "Holds only if Stripe drops repeats",
-            "This can still happen",
+            "Accepted risk: ",
             "the call to SendGrid",
         ] {
             assert!(comment.contains(part), "{part}\n{comment}");

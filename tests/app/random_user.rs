@@ -84,10 +84,9 @@ fn check_title(model: &Model, shown: &View) -> Result<(), String> {
     }
     if let Some(result) = &shown.share_menu.result {
         for (place, text) in [
-            ("comment", &*result.comment.title),
             (
                 "picture",
-                &shown.share_menu.drawings.as_ref().expect("a picture").pictures[0],
+                &*shown.share_menu.drawings.as_ref().expect("a picture").pictures[0],
             ),
             ("embed", &shown.share_menu.snippet),
         ] {
@@ -98,10 +97,20 @@ fn check_title(model: &Model, shown: &View) -> Result<(), String> {
                 "the {place} lacks the title “{title}”"
             );
         }
-        let is_green = |comment: &str| comment.starts_with('✓');
-        let is_shown_green = shown.verdict.verdict.is_healthy() && !shown.verdict.is_grey;
+        let head = result.markdown.lines().next().unwrap_or_default();
+        let has_title = head.contains(&crashpoint::export::share::markdown::escaped(title));
         ensure!(
-            !is_green(&result.comment.verdict) || is_shown_green || session.is_outdated(),
+            has_title || session.is_outdated(),
+            "the comment lacks the title “{title}”"
+        );
+        // A review is about the design, so a crash that leaves this run nothing to check does not make it grey.
+        let is_review = matches!(result.content, crashpoint::app::share_menu::CommentContent::Review(_));
+        let is_shown_green = match is_review {
+            true => shown.verdict.verdict.kind().is_none(),
+            false => shown.verdict.verdict.is_healthy() && !shown.verdict.is_grey,
+        };
+        ensure!(
+            !head.starts_with("**✓") || is_shown_green || session.is_outdated(),
             "only the comment is green"
         );
     }

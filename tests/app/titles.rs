@@ -41,14 +41,14 @@ pub fn apply(model: &mut Model, word: &str) {
 fn shared_title(model: &mut Model) -> String {
     update(model, Command::Act("share"));
     finish(model);
-    view(model)
-        .share_menu
-        .result
-        .as_ref()
-        .expect("a comment")
-        .comment
-        .title
-        .clone()
+    let comment = view(model).share_menu.result.clone().expect("a comment");
+    let head = comment.markdown.lines().next().unwrap_or_default();
+    let (_, title) = head.split_once("** · ").expect("a verdict and a title");
+    // A review goes on with its counts.
+    let counts = title
+        .find(". Before: ")
+        .or(title.rfind(": ").filter(|_| title.ends_with('.')));
+    title[..counts.unwrap_or(title.len())].to_owned()
 }
 
 #[test]
@@ -148,9 +148,9 @@ fn a_healthy_run_of_a_failing_design_is_shared_without_green_and_with_its_bolt()
     shared_title(&mut model);
     let result = view(&model).share_menu.result.clone().expect("a picture");
     assert!(
-        result.comment.verdict.starts_with("? Healthy (in this run only)"),
+        result.markdown.starts_with("**? Healthy (in this run only)"),
         "{}",
-        result.comment.verdict
+        result.markdown
     );
     let picture = &model.share_menu.drawings.as_ref().expect("a picture").pictures[0];
     let bolt = picture.find(crashpoint::export::share::icons::fault(FaultKind::Crash));
@@ -233,12 +233,16 @@ fn the_count_on_the_card_is_that_of_the_dots() {
 fn a_fault_that_comes_after_a_repair_leaves_the_counts_of_the_exports_true() {
     let mut model = preset("O1");
     apply(&mut model, "outbox");
-    assert!(crate::offers::comment(&mut model).contains("1 crash point sends twice"));
+    let comment = crate::offers::comment(&mut model);
+    assert!(comment.contains("| Relay | Crash in its periodic job"), "{comment}");
     let text = format!("{}lose reply Relay.publish-events.1\n", model.session.text);
     update(&mut model, Command::Edit(text.into()));
     let comment = crate::offers::comment(&mut model);
-    assert!(comment.contains("Before: Lost. 4 of 5 crash points hold"), "{comment}");
-    assert!(!comment.contains("1 crash point sends twice"), "{comment}");
+    assert!(comment.contains("Before: Lost, 4 of 5 crash points hold"), "{comment}");
+    assert!(
+        comment.contains("| – | Relay loses the reply to the publish |"),
+        "{comment}"
+    );
     update(&mut model, Command::Act("share"));
     finish(&mut model);
     let picture = view(&model).share_menu.drawings.clone().expect("a picture").pictures[0].clone();

@@ -219,3 +219,28 @@ fn a_german_comment_uses_the_nouns_of_its_preset_and_says_steps_in_words() {
         assert!(comment.contains(words), "{words}: {comment}");
     }
 }
+
+#[test]
+fn two_files_give_a_review_whose_link_gives_it_again() {
+    let before = "tests/fixtures/answers/refund.crash";
+    let fixed = super::File::new("fixed.crash", super::out(&["repair", before, "--text=1"]).as_bytes());
+    let options = ["--as=markdown", "--url=https://example.org/"];
+    let review = out(&[&[before, fixed.path()], &options[..]].concat());
+    assert!(
+        review.starts_with("**✓ Healthy** · ") && review.contains("**What to change**"),
+        "{review}"
+    );
+    let (_, link) = review
+        .trim_end()
+        .trim_end_matches(')')
+        .rsplit_once('(')
+        .expect("a link");
+    assert_eq!(out(&[&[link], &options[..]].concat()), review);
+
+    let noise = |number: u64| format!("-- {:x}\n", number.pow(3).wrapping_mul(0x9e37_79b9_7f4a_7c15));
+    let long = std::fs::read_to_string(fixed.path()).expect("the file") + &String::from_iter((1..1500).map(noise));
+    let long_file = super::File::new("long.crash", long.as_bytes());
+    let review = out(&[&[before, long_file.path()], &options[..]].concat());
+    assert!(review.contains("a link has at most") && review.contains(long.trim_end()));
+    assert!(review.contains("The text before the change") && !review.contains("example.org"));
+}

@@ -50,8 +50,8 @@ pub(crate) enum Instruction {
         party: String,
         key: String,
     },
-    DeadLetterQueue {
-        queue: String,
+    DeadLetterQueues {
+        queues: Vec<String>,
     },
     Database {
         name: String,
@@ -59,6 +59,10 @@ pub(crate) enum Instruction {
     Add {
         line: String,
         behind: Option<String>,
+    },
+    /// A new block around lines that were there before.
+    Enclose {
+        block: String,
     },
     Move {
         line: String,

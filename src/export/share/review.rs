@@ -19,7 +19,6 @@ use crate::catalog::scenarios;
 use crate::change::edits::instructions::{PartChange, instructions, storage};
 use crate::change::edits::{DiffLine, Offer};
 use crate::export::link::{self, BEFORE_MARK, LinkError, PlayHead, SharedComparison, SharedScenario, SharedView};
-use crate::export::title;
 use crate::judge::load;
 use crate::language::fault_lines::design_lines;
 use crate::language::outline::without_comments;
@@ -42,16 +41,6 @@ impl Review {
         let is_story = preset.is_some_and(|preset| design_lines(preset.text) == design_lines(text));
         let is_shared_run = is_linked && !scenario.faults.is_empty();
         !is_story && !is_shared_run
-    }
-
-    /// True if a design is an earlier version of the same system: it has each of its promises, and no service was renamed since.
-    pub(crate) fn can_compare(earlier: &Scenario, now: &Scenario) -> bool {
-        let has_all_of = |one: &Scenario, other: &Scenario| {
-            let mut services = other.program.services.iter();
-            services.all(|service| one.program.services.iter().any(|known| known.name == service.name))
-        };
-        conditions::promised(now).is_subset(&conditions::promised(earlier))
-            && (has_all_of(now, earlier) || has_all_of(earlier, now))
     }
 
     /// The task and the check of the earlier design must have ended. `link_to` completes the part of an address behind `#`.
@@ -104,25 +93,28 @@ impl ReviewWriter<'_> {
         };
 
         let mut parts = vec![self.head()];
+        if left.is_empty() && !now.verdict().is_healthy() {
+            parts.push(Part::text(self.task.answer.sentence(language)));
+        }
         parts.extend(self.table(&mended, &changes, &left));
         parts.extend(self.offer());
         parts.extend(steps::parts(&changes, &tables, language));
         parts.extend(conditions::parts(self.task, self.before.as_ref(), now, language));
         parts.extend(sql::part(&tables, language));
         if let Some(before) = &self.before {
-            parts.extend(test_plan::part(&mended, before, now, language));
+            parts.extend(test_plan::part(&mended, before, now, &tables, language));
         }
         if !changes.is_empty() {
-            parts.push(design_text(texts::review_design_now(language), now.text));
+            parts.push(design_text(now.text, !tables.is_empty(), language));
         }
         parts.extend(conditions::simulation_notes(&self.task.answer, language));
         parts
     }
 
-    /// "✓ Healthy · Orders. Before: Lost, 4 of 5 crash points hold. Now: 9 of 9 crash points hold."
+    /// "✓ Healthy · Orders. Before: Lost, 4 of 5 crash points hold. After the change: 9 of 9 crash points hold."
     fn head(&self) -> Part {
         let (now, language) = (&self.now, self.language);
-        let title = title::written(now.scenario, language);
+        let title = self.task.answer.title(language);
         let counts = now.counts(language);
         let text = match &self.before {
             Some(before) => {
@@ -212,9 +204,10 @@ impl ReviewWriter<'_> {
             Some(_) => texts::review_compare(language),
             None => texts::share_open(language),
         };
-        if let Ok(fragment) = self.fragment() {
-            return vec![Part::Link(link_to(&fragment), label)];
-        }
+        let reason = match self.fragment() {
+            Ok(fragment) => return vec![Part::Link(link_to(&fragment), label)],
+            Err(error) => error.no_link_text(language),
+        };
         let whole = |title: &str, design: &CheckedDesign<'_>| {
             let code = design.text.to_owned();
             Part::Folded(
@@ -225,7 +218,7 @@ impl ReviewWriter<'_> {
                 }],
             )
         };
-        let mut parts = vec![Part::text(texts::review_no_link(language))];
+        let mut parts = vec![Part::text(texts::review_no_link(language, &reason))];
         parts.extend((self.before.iter()).map(|before| whole(texts::review_text_before(language), before)));
         parts.push(whole(texts::review_text(language), &self.now));
         parts
@@ -252,9 +245,11 @@ impl ReviewWriter<'_> {
     }
 }
 
-fn design_text(title: &str, text: &str) -> Part {
+fn design_text(text: &str, has_sql: bool, language: Language) -> Part {
     let code = without_comments(&with_only_crash(text, None));
-    Part::Folded(title.to_owned(), vec![Part::Code { notation: "", code }])
+    let mut parts = Vec::from_iter(has_sql.then(|| Part::text(texts::review_design_note(language))));
+    parts.push(Part::Code { notation: "", code });
+    Part::Folded(texts::review_design_now(language).to_owned(), parts)
 }
 
 fn diff(difference: &[DiffLine]) -> Part {

@@ -419,3 +419,21 @@ fn with_two_refusals_only_the_steps_that_were_made_are_undone_and_refunded() {
         );
     }
 }
+
+#[test]
+fn the_review_of_a_built_saga_compares_it_with_its_last_addition() {
+    let mut model = saga();
+    click(&mut model, MenuMessage::Close);
+    let review = crate::offers::comment(&mut model);
+    assert!(!review.contains("Before: "), "{review}");
+
+    set_switch(&mut model, "Shop", "outbox", "on");
+    let review = crate::offers::comment(&mut model);
+    let steps = Vec::from_iter(review.lines().filter(|line| line.starts_with("- **")));
+    assert!(
+        steps[0].starts_with("- **Shop**, in `save`: Make all writes in one transaction."),
+        "{review}"
+    );
+    assert!(steps[1].starts_with("- **Relay**: "), "{review}");
+    assert!(review.contains("still open: inbox"), "{review}");
+}

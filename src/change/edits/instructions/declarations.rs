@@ -100,24 +100,24 @@ fn member_changes(before: &Design<'_>, after: &Design<'_>, old: &Block<'_>, new:
     let is_in_new = |member: &Block<'_>| new.children.iter().any(|other| new_line(other) == old_line(member));
     let mut removed = Vec::from_iter(old.children.iter().filter(|member| !is_in_new(member)));
 
-    let mut instructions = Vec::new();
+    let (mut instructions, mut queues) = (Vec::new(), Vec::new());
     for member in new.children.iter().filter(|member| !is_in_old(member)) {
         let is_namesake = |other: &&Block<'_>| other.is(member.words[0].text) && other.name() == member.name();
-        let earlier = removed.iter().position(is_namesake).map(|place| removed.remove(place));
-        instructions.extend(match earlier {
-            Some(_) if after.is_pattern(member) => None,
-            Some(earlier) if after.has_dead_letter_queue(member) && !before.has_dead_letter_queue(earlier) => {
-                Some(Instruction::DeadLetterQueue {
-                    queue: new_line(member),
-                })
-            }
-            Some(earlier) => Some(Instruction::Replace {
-                old: old_line(earlier),
-                new: new_line(member),
-            }),
-            None => added(after, member),
-        });
+        let Some(earlier) = removed.iter().position(is_namesake).map(|place| removed.remove(place)) else {
+            let dead = format!("dead {}", member.name());
+            let takes_dead_letters = new.children.iter().any(|other| new_line(other).ends_with(&dead));
+            instructions.extend(added(after, member).filter(|_| !takes_dead_letters));
+            continue;
+        };
+        let (old, new) = (old_line(earlier), new_line(member));
+        let has_gained_queue = after.has_dead_letter_queue(member) && !before.has_dead_letter_queue(earlier);
+        queues.extend(has_gained_queue.then(|| member.name().to_owned()));
+        let has_only_that = has_gained_queue && new.rsplit_once(" dead ").is_some_and(|(rest, _)| rest == old);
+        if !has_only_that && !after.is_pattern(member) {
+            instructions.push(Instruction::Replace { old, new });
+        }
     }
+    instructions.extend((!queues.is_empty()).then_some(Instruction::DeadLetterQueues { queues }));
     instructions.extend(
         removed
             .into_iter()

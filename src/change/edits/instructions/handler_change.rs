@@ -95,16 +95,27 @@ impl Comparison<'_, '_> {
 
     fn other_lines(&mut self) -> Vec<Instruction> {
         let mut instructions = Vec::new();
-        // An added block is given as a whole.
+        // An added block is given as a whole, and so are added blocks that follow each other.
         let mut given: Option<&Block<'_>> = None;
-        for index in std::mem::take(&mut self.added) {
+        let added = std::mem::take(&mut self.added);
+        for index in added.iter().copied() {
             let block = self.new[index].block;
             if let Some(pattern) = self.pattern(index) {
                 instructions.extend(pattern);
-            } else if !given.is_some_and(|outer| encloses(outer, block)) {
-                let instruction = self.as_lines(index);
-                given = matches!(instruction, Instruction::Add { .. }).then_some(block);
-                instructions.push(instruction);
+                continue;
+            }
+            if given.is_some_and(|outer| encloses(outer, block)) {
+                continue;
+            }
+            let instruction = self.as_lines(index, &added);
+            let follows_given = given.is_some_and(|given| given.last_line + 1 == block.line);
+            given = matches!(instruction, Instruction::Add { .. } | Instruction::Enclose { .. }).then_some(block);
+            match (instructions.last_mut(), instruction) {
+                (
+                    Some(Instruction::Add { line: lines, .. } | Instruction::Enclose { block: lines }),
+                    Instruction::Add { line, .. },
+                ) if follows_given => *lines += &format!("; {line}"),
+                (_, instruction) => instructions.push(instruction),
             }
         }
         let removed = self.removed.iter().map(|index| self.old[*index].block);
@@ -153,7 +164,7 @@ impl Comparison<'_, '_> {
         Some(instructions)
     }
 
-    fn as_lines(&mut self, index: usize) -> Instruction {
+    fn as_lines(&mut self, index: usize, added: &[usize]) -> Instruction {
         let (editable, block) = (self.after.editable, self.new[index].block);
         let line = editable.code(&block.words);
         let earlier = self.new[1.min(index)..index].iter().map(|other| other.block);
@@ -177,9 +188,11 @@ impl Comparison<'_, '_> {
                 new: line,
             };
         }
-        Instruction::Add {
-            line: on_one_line(editable, block),
-            behind,
+        let line = on_one_line(editable, block);
+        let mut inner = (index + 1..self.new.len()).take_while(|other| encloses(block, self.new[*other].block));
+        match inner.all(|other| added.contains(&other)) {
+            true => Instruction::Add { line, behind },
+            false => Instruction::Enclose { block: line },
         }
     }
 

@@ -20,6 +20,8 @@ pub(crate) struct DatabaseStorage {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct OutboxTable {
     pub name: String,
+    /// The service that sends its rows.
+    pub relay: String,
     /// Each queue, topic or called party, with the name and the SQL type of each field.
     pub targets: Vec<(String, Vec<(String, &'static str)>)>,
     /// Its relay marks a row before it sends it, and so loses what it would otherwise repeat.
@@ -66,6 +68,7 @@ fn outbox_table(editable: &Editable<'_>, outbox: &Outbox<'_>) -> OutboxTable {
     let written = declared.find(|(_, table)| table.line == outbox.declaration.line);
     OutboxTable {
         name: written.map_or(outbox.name, |(name, _)| name).to_owned(),
+        relay: relay.service.name().to_owned(),
         targets: requests.map(target).collect(),
         marks_first: mark.is_some_and(|mark| mark.line < relay.sends[0].line),
     }

@@ -45,7 +45,7 @@ pub(super) fn simulation_notes(answer: &Answer, language: Language) -> Option<Pa
 }
 
 /// The names of the places where promises expect their effects.
-pub(super) fn promised(scenario: &Scenario) -> BTreeSet<String> {
+fn promised(scenario: &Scenario) -> BTreeSet<String> {
     let effects = scenario.promises.iter().filter_map(|promise| promise.relations().pop());
     effects.map(|effect| scenario.program.relation_name(effect)).collect()
 }

@@ -22,6 +22,9 @@ impl<'a> Cures<'a> {
 
     /// For a failure that the changed design no longer has.
     pub fn made(&self, failure: &Failure, language: Language) -> String {
+        if self.is_accepted(failure) {
+            return texts::review_accepted(language).to_owned();
+        }
         let named = self.named(failure, language);
         named.unwrap_or_else(|| texts::review_cure_below(language).to_owned())
     }
@@ -29,48 +32,67 @@ impl<'a> Cures<'a> {
     /// For a failure that an offer may mend. `None` if it has nothing against it.
     pub fn offered(&self, failure: &Failure, offer: &Offer, language: Language) -> Option<String> {
         let is_whole = offer.kind != OfferKind::Step && offer.after.holding == offer.after.points;
-        let named = self
-            .named(failure, language)
-            .filter(|_| offer.kind != OfferKind::Sibling);
-        match is_whole {
-            true => named.or_else(|| Some(offer.name(language))),
-            false => named.map(|cure| texts::review_cure_in_part(language, &cure)),
+        let named = self.named(failure, language);
+        match offer.kind {
+            OfferKind::Sibling => Some(offer.name(language)),
+            _ if self.is_accepted(failure) => Some(texts::review_accept(language).to_owned()),
+            _ if is_whole => named.or_else(|| Some(offer.name(language))),
+            _ => named.map(|cure| texts::review_cure_in_part(language, &cure)),
         }
     }
 
+    /// `None` if no change with a name answers it.
     fn named(&self, failure: &Failure, language: Language) -> Option<String> {
-        if let Some(accepted) = self.accepted(failure, language) {
-            return Some(accepted);
-        }
         let mut names: Vec<String> = Vec::new();
         for change in self.changes {
-            let is_there = change.handler.is_some() && change.handler == failure.handler;
-            let is_at_effect = failure.is_repeat() && self.makes_effect(&change.part, failure);
             for instruction in &change.instructions {
-                let name = match name_against(instruction, failure.is_repeat(), language) {
-                    Some(name) if is_there || matches!(instruction, Instruction::DeadLetterQueue { .. }) => name,
-                    Some(name) if is_at_effect && drops_repeats(instruction) => {
-                        texts::review_cure_at(language, &name, &change.part)
-                    }
-                    _ => continue,
-                };
-                if !names.contains(&name) {
-                    names.push(name);
-                }
+                let name = self.name_against(failure, change, instruction, language);
+                names.extend(name.filter(|name| !names.contains(name)));
             }
         }
         (!names.is_empty()).then(|| names.join(" + "))
     }
 
-    /// Says that no promise of the changed design forbids the failure.
-    fn accepted(&self, failure: &Failure, language: Language) -> Option<String> {
-        let effect = self.effect(failure)?;
+    /// `None` if the instruction does nothing against this failure.
+    fn name_against(
+        &self,
+        failure: &Failure,
+        change: &PartChange,
+        instruction: &Instruction,
+        language: Language,
+    ) -> Option<String> {
+        let edit = |name: &str| texts::repair_rule(language, name).to_string();
+        let (is_there, is_repeat) = (
+            change.handler.is_some() && change.handler == failure.handler,
+            failure.is_repeat(),
+        );
+        let has_outbox = (change.instructions.iter()).any(|other| matches!(other, Instruction::Outbox { .. }));
+        match instruction {
+            Instruction::Inbox { .. } if is_repeat && is_there => Some(edit("inbox")),
+            Instruction::Inbox { .. } if is_repeat && self.makes_effect(&change.part, failure) => {
+                Some(texts::review_cure_at(language, &edit("inbox"), &change.part))
+            }
+            Instruction::IdempotencyKey { party, .. } if is_repeat && failure.effect.as_ref() == Some(party) => {
+                Some(edit("idempotency-key"))
+            }
+            Instruction::Outbox { .. } if is_there => Some(edit("outbox")),
+            Instruction::DeadLetterQueues { .. } if !is_repeat => Some(edit("dead-letter")),
+            Instruction::OneTransaction | Instruction::Transaction { .. } if is_there && !is_repeat && !has_outbox => {
+                Some(edit("one-transaction"))
+            }
+            Instruction::Move { .. } if is_there => Some(texts::review_cure_order(language).to_owned()),
+            _ => None,
+        }
+    }
+
+    /// True if no promise of the changed design forbids the failure.
+    fn is_accepted(&self, failure: &Failure) -> bool {
+        let Some(effect) = self.effect(failure) else {
+            return false;
+        };
         let promises = self.changed.promises.iter();
-        let mut allowed = promises
-            .filter(|promise| promise.relations().last() == Some(&effect))
-            .map(verdict::allowed_by);
-        let is_accepted = allowed.all(|kind| kind == Some(failure.kind));
-        is_accepted.then(|| texts::review_accepted(language).to_owned())
+        let mut about_it = promises.filter(|promise| promise.relations().last() == Some(&effect));
+        about_it.all(|promise| verdict::allowed_by(promise) == Some(failure.kind))
     }
 
     fn effect(&self, failure: &Failure) -> Option<Relation> {
@@ -85,28 +107,4 @@ impl<'a> Cures<'a> {
         self.effect(failure)
             .is_some_and(|effect| services.any(|service| program.is_made_by(effect, service)))
     }
-}
-
-fn drops_repeats(instruction: &Instruction) -> bool {
-    matches!(
-        instruction,
-        Instruction::Inbox { .. } | Instruction::IdempotencyKey { .. }
-    )
-}
-
-/// `None` if it does nothing against this sort of failure.
-fn name_against(instruction: &Instruction, is_repeat: bool, language: Language) -> Option<String> {
-    let edit = match instruction {
-        Instruction::Inbox { .. } if is_repeat => "inbox",
-        Instruction::IdempotencyKey { .. } if is_repeat => "idempotency-key",
-        Instruction::Outbox { .. } => "outbox",
-        Instruction::DeadLetterQueue { .. } if !is_repeat => "dead-letter",
-        Instruction::OneTransaction | Instruction::Transaction { .. } if !is_repeat => "one-transaction",
-        Instruction::Move { .. } => return Some(texts::review_cure_order(language).to_owned()),
-        Instruction::Add { .. } | Instruction::Replace { .. } | Instruction::Remove { .. } => {
-            return Some(texts::review_cure_lines(language).to_owned());
-        }
-        _ => return None,
-    };
-    Some(texts::repair_rule(language, edit).to_string())
 }

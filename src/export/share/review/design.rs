@@ -1,19 +1,21 @@
 //! The two designs of a review, each with the result of its check.
 
 use crate::base::texts::{self, Language};
+use crate::engine::simulation::end_of;
+use crate::export::share::AnswerTask;
 use crate::export::share::answer::whole_check;
-use crate::export::share::{AnswerTask, with_only_crash};
 use crate::judge::load;
-use crate::judge::verdict::Verdict;
+use crate::judge::verdict::{self, Assessment, Verdict};
 use crate::model::draft::Draft;
-use crate::model::program::Scenario;
-use crate::search::{CheckStage, CrashSweep, DesignResult, Doubt, KeptChecks, StagedCheck, SweptPoint};
+use crate::model::program::{Fault, Scenario};
+use crate::search::{
+    CheckStage, CrashSweep, DesignResult, Doubt, KeptChecks, StagedCheck, SweptPoint, failed_trial, reservation,
+};
 use std::rc::Rc;
 
 /// The design before a change, while it is checked.
 #[derive(Debug)]
 pub struct EarlierDesign {
-    /// Without its crash, so that the review does not depend on where a marker stood.
     text: String,
     scenario: Rc<Scenario>,
     check: StagedCheck,
@@ -23,9 +25,9 @@ pub struct EarlierDesign {
 impl EarlierDesign {
     /// `None` for a text with errors.
     pub(crate) fn new(text: &str, kept: Option<&KeptChecks>, events_max: u32) -> Option<EarlierDesign> {
-        let text = with_only_crash(text, None);
+        let text = text.to_owned();
         let scenario = Rc::new(load::read(&text).ok()?);
-        let kept = kept.map(|kept| kept.of(&text, &scenario, &scenario.bare_faults()));
+        let kept = kept.map(|kept| kept.with_foreign_faults(&text, &scenario, &scenario.bare_faults()));
         let check = kept.filter(|check| !check.is_too_large());
         Some(EarlierDesign {
             check: check.unwrap_or_else(|| StagedCheck::new(whole_check(&text, &scenario, events_max))),
@@ -47,6 +49,7 @@ impl EarlierDesign {
             scenario: &self.scenario,
             points: check.sweep().map(CheckedPoints::of),
             result: Some(check.result()),
+            own_run: assessed(&self.scenario, &self.scenario.bare_faults(), self.events_max),
             events_max: self.events_max,
         }
     }
@@ -58,6 +61,8 @@ pub(super) struct CheckedDesign<'a> {
     /// `None` if a crash at each crash point would take too long.
     pub points: Option<CheckedPoints>,
     pub result: Option<DesignResult>,
+    /// The run with all faults of the text, which the check does not try if they are two crashes or a pause.
+    pub own_run: Assessment,
     pub events_max: u32,
 }
 
@@ -66,6 +71,7 @@ pub(super) struct CheckedPoints {
     pub all: Vec<(SweptPoint, u32)>,
     /// Those that hold, and all.
     counts: (usize, usize),
+    proves_little: bool,
 }
 
 impl CheckedPoints {
@@ -73,6 +79,7 @@ impl CheckedPoints {
         CheckedPoints {
             all: sweep.points.iter().cloned().zip(sweep.lines.iter().copied()).collect(),
             counts: sweep.holding(),
+            proves_little: sweep.proves_little,
         }
     }
 }
@@ -84,6 +91,7 @@ impl<'a> CheckedDesign<'a> {
             scenario: &task.answer.scenario,
             points: task.answer.sweep.as_ref().map(CheckedPoints::of),
             result: task.result.clone(),
+            own_run: task.answer.assessment.clone(),
             events_max: task.events_max,
         }
     }
@@ -92,12 +100,17 @@ impl<'a> CheckedDesign<'a> {
         self.result.as_ref().map_or(&[], |result| &result.doubts)
     }
 
-    fn verdict(&self) -> Verdict {
-        self.result.as_ref().map_or(Verdict::Unknown, |result| result.verdict)
+    pub fn verdict(&self) -> Verdict {
+        let checked = self.result.as_ref().map_or(Verdict::Unknown, |result| result.verdict);
+        match checked.kind().is_none() && self.own_run.verdict.kind().is_some() {
+            true => self.own_run.verdict,
+            false => checked,
+        }
     }
 
     pub fn symbol(&self) -> char {
-        let is_doubted = self.verdict().is_healthy() && !self.doubts().is_empty();
+        let proves_little = self.points.as_ref().is_none_or(|points| points.proves_little);
+        let is_doubted = self.verdict().is_healthy() && (proves_little || !self.doubts().is_empty());
         match is_doubted || Draft::of(self.text).is_some() {
             true => '?',
             false => self.verdict().symbol(),
@@ -118,9 +131,18 @@ impl<'a> CheckedDesign<'a> {
 
     /// "4 of 5 crash points hold".
     pub fn counts(&self, language: Language) -> String {
-        match self.points.as_ref().map(|points| points.counts) {
+        let counts = match self.points.as_ref().map(|points| points.counts) {
             Some((holding, points)) if points > 0 => texts::crash_points_hold(language, &holding, &points),
             _ => texts::review_not_counted(language).to_owned(),
+        };
+        match failed_trial(self.doubts()).and_then(|_| reservation(self.doubts(), language)) {
+            Some(trial) => format!("{counts}, {trial}"),
+            None => counts,
         }
     }
+}
+
+pub(super) fn assessed(scenario: &Scenario, faults: &[Fault], events_max: u32) -> Assessment {
+    let (end, ended) = end_of(&scenario.program, faults, events_max);
+    verdict::assess(scenario, faults, &end, ended)
 }

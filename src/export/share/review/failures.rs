@@ -1,15 +1,14 @@
 //! The failures of a design, one for each cause: all crashes in one handler that lose something, or that repeat something, are one.
 
-use super::design::CheckedDesign;
+use super::design::{CheckedDesign, assessed};
 use super::steps::handler_words;
 use crate::base::texts::{self, Language};
 use crate::base::translated::capitalised;
 use crate::change::edits::instructions::HandlerName;
-use crate::engine::simulation::end_of;
-use crate::judge::verdict::{self, Finding};
+use crate::judge::verdict::{self, Assessment, Finding};
 use crate::judge::{describe, load};
 use crate::language::outline::Outline;
-use crate::model::program::{FindingKind, Point, Scenario};
+use crate::model::program::{Fault, FindingKind, Point, Scenario};
 use crate::search::{Doubt, kept_in_sweeps};
 use std::collections::BTreeSet;
 
@@ -29,8 +28,8 @@ pub(super) enum Cause {
     Crash { point: Point, place: String, others: usize },
     /// With its condition: "Stripe refuses the call".
     Trial(String),
-    /// The run fails without a crash. With the faults of its text in words, which are mostly none.
-    Plain(Vec<String>),
+    /// The faults that the text has, in words. Without one, each run fails.
+    Written(Vec<String>),
 }
 
 impl Failure {
@@ -51,8 +50,8 @@ impl Failure {
                 texts::review_crash(language, &handler.unwrap_or_default(), others, place)
             }
             Cause::Trial(condition) => texts::review_trial(language, condition),
-            Cause::Plain(faults) if faults.is_empty() => texts::review_no_fault(language).to_owned(),
-            Cause::Plain(faults) => capitalised(&faults.join("; ")),
+            Cause::Written(faults) if faults.is_empty() => texts::review_no_fault(language).to_owned(),
+            Cause::Written(faults) => capitalised(&faults.join("; ")),
         }
     }
 
@@ -80,35 +79,38 @@ impl Failure {
 }
 
 pub(super) fn of(design: &CheckedDesign<'_>, language: Language) -> Vec<Failure> {
-    let mut failures = without_crash(design, language);
-    let is_new = |failure: &Failure| {
-        let mut known = failures.iter();
-        known.all(|other| (other.kind, &other.effect) != (failure.kind, &failure.effect))
-    };
-    let mut crashes = of_crashes(design, language);
-    crashes.retain(is_new);
-    failures.extend(crashes);
+    let (scenario, faults) = (design.scenario, design.scenario.bare_faults());
+    let mut failures = Vec::new();
+    if (design.result.as_ref()).is_some_and(|result| result.outcomes.without.kind().is_some()) {
+        let kept = kept_in_sweeps(&faults);
+        failures = of_run(scenario, &kept, &assessed(scenario, &kept, design.events_max), language);
+    }
+    failures.extend(with_new_harm(of_crashes(design, language), &failures));
     failures.extend(design.doubts().iter().filter_map(|doubt| of_trial(doubt, language)));
+    if failures.is_empty() {
+        failures = of_run(scenario, &faults, &design.own_run, language);
+    }
     failures
 }
 
-fn without_crash(design: &CheckedDesign<'_>, language: Language) -> Vec<Failure> {
-    let result = design.result.as_ref();
-    if result.is_none_or(|result| result.outcomes.without.kind().is_none()) {
-        return Vec::new();
-    }
-    let (scenario, faults) = (design.scenario, kept_in_sweeps(&design.scenario.bare_faults()));
-    let (end, ended) = end_of(&scenario.program, &faults, design.events_max);
-    let mut findings = verdict::assess(scenario, &faults, &end, ended).findings;
-    findings.dedup_by_key(|finding| (finding.promise, finding.kind));
+fn with_new_harm(mut found: Vec<Failure>, known: &[Failure]) -> Vec<Failure> {
+    found.retain(|failure| {
+        let mut known = known.iter();
+        known.all(|other| (other.kind, &other.effect) != (failure.kind, &failure.effect))
+    });
+    found
+}
 
+fn of_run(scenario: &Scenario, faults: &[Fault], run: &Assessment, language: Language) -> Vec<Failure> {
+    let mut findings = Vec::from_iter(&run.findings);
+    findings.dedup_by_key(|finding| (finding.promise, finding.kind));
     let said = Vec::from_iter(
         faults
             .iter()
             .map(|fault| describe::fault(fault, &scenario.program, language)),
     );
-    let failure = |finding: &Finding| Failure::of(finding, scenario, Cause::Plain(said.clone()), language);
-    findings.iter().map(failure).collect()
+    let failure = |finding| Failure::of(finding, scenario, Cause::Written(said.clone()), language);
+    findings.into_iter().map(failure).collect()
 }
 
 fn of_crashes(design: &CheckedDesign<'_>, language: Language) -> Vec<Failure> {

@@ -57,7 +57,7 @@ create index on {name} (position) where sent_at is null;
 {inserts}
 -- {fetch}
 select position, target, payload from {name}
-where sent_at is null order by position limit 100 for update;
+where sent_at is null order by position limit 1 for update;
 -- {mark}
 update {name} set sent_at = now() where position = $1;
 

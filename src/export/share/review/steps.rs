@@ -29,7 +29,13 @@ pub(super) fn handler_words(handler: &HandlerName, language: Language) -> String
 }
 
 fn item(change: &PartChange, language: Language) -> Sentence {
-    let steps = Vec::from_iter(change.instructions.iter().map(|step| sentence(step, language))).join(" ");
+    let steps = Vec::from_iter(
+        change
+            .instructions
+            .iter()
+            .map(|step| sentence(step, change.handler.is_some(), language)),
+    )
+    .join(" ");
     let text = match &change.handler {
         Some(handler) => format!(", {}: {steps}", handler_words(handler, language)),
         None => format!(": {steps}"),
@@ -38,27 +44,27 @@ fn item(change: &PartChange, language: Language) -> Sentence {
 }
 
 fn relay(tables: &[DatabaseStorage], language: Language) -> Sentence {
-    let databases = |marks_first: bool| {
-        let has_one =
-            |storage: &&DatabaseStorage| storage.outboxes.iter().any(|table| table.marks_first == marks_first);
-        let names = tables
-            .iter()
-            .filter(has_one)
-            .map(|storage| format!("`{}`", storage.database));
-        Some(Vec::from_iter(names).join(", ")).filter(|names| !names.is_empty())
+    let relays = |marks_first: bool| {
+        let mut names = Vec::new();
+        for storage in tables {
+            let outboxes = storage.outboxes.iter().filter(|table| table.marks_first == marks_first);
+            names.extend(outboxes.map(|table| texts::review_relay_on(language, &storage.database, &table.relay)));
+        }
+        (!names.is_empty()).then(|| names.join(", "))
     };
-    let usual = databases(false).map(|names| texts::review_relay_explained(language, &names));
-    let lossy = databases(true).map(|names| texts::review_relay_marks_first(language, &names));
+    let usual = relays(false).map(|names| texts::review_relay_explained(language, &names));
+    let lossy = relays(true).map(|names| texts::review_relay_marks_first(language, &names));
     let text = Vec::from_iter(usual.into_iter().chain(lossy)).join(" ");
     Sentence::led(texts::review_relay(language), format!(": {text}"))
 }
 
-fn sentence(instruction: &Instruction, language: Language) -> String {
+fn sentence(instruction: &Instruction, is_in_handler: bool, language: Language) -> String {
     let request = |is_call: &bool| if *is_call { "call" } else { "message" };
     match instruction {
         Instruction::OneTransaction => texts::review_one_transaction(language).to_owned(),
         Instruction::Transaction { first, last } if first == last => texts::review_own_transaction(language, first),
         Instruction::Transaction { first, last } => texts::review_transaction(language, first, last),
+        Instruction::Inbox { consumer, id } if id.ends_with(".id") => texts::review_step_inbox_id(language, consumer),
         Instruction::Inbox { consumer, id } => texts::review_step_inbox(language, consumer, id),
         Instruction::Outbox { target, is_call } => texts::review_step_outbox(language, request(is_call), target),
         Instruction::DirectSend {
@@ -71,8 +77,10 @@ fn sentence(instruction: &Instruction, language: Language) -> String {
         },
         Instruction::NewField { target, field } => texts::review_new_field(language, field, target),
         Instruction::IdempotencyKey { party, key } => texts::review_key(language, key, party),
-        Instruction::DeadLetterQueue { queue } => texts::review_dead_letters(language, queue),
+        Instruction::DeadLetterQueues { queues } => texts::review_dead_letters(language, &queues.join("`, `")),
         Instruction::Database { name } => texts::review_database(language, name),
+        Instruction::Enclose { block } => texts::review_enclose(language, block),
+        Instruction::Add { line, behind: None } if is_in_handler => texts::review_add_first(language, line),
         Instruction::Add { line, behind: None } => texts::review_add(language, line),
         Instruction::Add {
             line,

@@ -7,24 +7,28 @@ use super::failures::{Cause, Failure, place_of};
 use super::steps::handler_words;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Row, Value};
-use crate::change::edits::instructions::{HandlerName, on_one_line};
+use crate::change::edits::instructions::{DatabaseStorage, HandlerName, on_one_line};
 use crate::engine::simulation::trace::CrashPoint;
 use crate::engine::simulation::{Trace, World, end_of, run};
 use crate::export::share::document::{Part, Sentence};
 use crate::judge::describe;
 use crate::judge::verdict::{self, label::quoted};
 use crate::language::outline::Outline;
-use crate::model::program::{Fault, FindingKind, Point, Relation, Request, Scenario, Side};
+use crate::model::program::{Fault, FindingKind, Point, Promise, PromiseKind, Relation, Request, Scenario, Side};
 use crate::model::sql;
 use crate::search::kept_in_sweeps;
 
 /// Rows of one table that a test lists. It counts all.
 const ROWS_MAX: usize = 6;
 
+/// Each uuid that a run generates begins so.
+const GENERATED_UUID: &str = "00000000-0000-";
+
 pub(super) fn part(
     failures: &[Failure],
     before: &CheckedDesign<'_>,
     now: &CheckedDesign<'_>,
+    tables: &[DatabaseStorage],
     language: Language,
 ) -> Option<Part> {
     failures.first()?;
@@ -38,14 +42,21 @@ pub(super) fn part(
         let test = plan.test(failure, &usual);
         Sentence::led(texts::review_test(language, &number), format!(" {test}"))
     });
-    let parts = vec![
+    let mut parts = vec![
         Part::text(texts::review_tests_start(language)),
         Part::items(plan.inputs()),
         Part::text(texts::review_tests_end(language)),
         Part::items(usual.clone()),
-        Part::heading(texts::review_tests_faults(language)),
+        Part::text(texts::review_tests_faults(language)),
         Part::List(tests.collect()),
     ];
+    // A relay brings repeats that the earlier design did not have.
+    let is_sound = now.verdict().is_healthy() && now.doubts().is_empty();
+    let has_relay = tables
+        .iter()
+        .flat_map(|storage| &storage.outboxes)
+        .any(|outbox| !outbox.marks_first);
+    parts.extend((is_sound && has_relay).then(|| Part::text(texts::review_test_relays(language))));
     Some(Part::Folded(texts::review_tests(language).to_owned(), parts))
 }
 
@@ -79,11 +90,10 @@ impl<'a> PlainRun<'a> {
         passes.map(<[_]>::to_vec).collect()
     }
 
-    fn is_sql(&self, point: &CrashPoint) -> bool {
+    fn request(&self, point: &CrashPoint) -> Option<&Request> {
         let program = &self.design.scenario.program;
-        let id = program.step_id(&point.point.step);
-        let request = id.and_then(|id| program.service_of(id.instance)?.request(id.step, point.line));
-        matches!(request, Some(Request::Sql { .. }))
+        let id = program.step_id(&point.point.step)?;
+        program.service_of(id.instance)?.request(id.step, point.line)
     }
 }
 
@@ -120,7 +130,7 @@ impl TestPlan<'_> {
         let steps = match &failure.cause {
             Cause::Crash { point, .. } => self.crash_test(failure, point, usual),
             Cause::Trial(condition) => Some(texts::review_test_trial(language, condition)),
-            Cause::Plain(_) => Some(texts::review_test_plain(language).to_owned()),
+            Cause::Written(faults) => faults.is_empty().then(|| texts::review_test_plain(language).to_owned()),
         };
         let steps = steps.unwrap_or_else(|| texts::review_test_other(language, &failure.fault(language)));
         format!("{steps} {earlier}")
@@ -156,7 +166,7 @@ impl TestPlan<'_> {
 
     /// The place of the changed design that asks the same question as a crash point of the earlier one.
     ///
-    /// A crash within a new transaction undoes it and shows little, so its commit stands for it. A request that is repeated is followed
+    /// A crash within a new transaction undoes it and shows little, so its commit stands for it. A call that is repeated is followed
     /// into the relay.
     fn counterpart(&self, failure: &Failure, earlier: &Point) -> Option<&CrashPoint> {
         let handler = failure.handler.as_ref()?;
@@ -171,10 +181,12 @@ impl TestPlan<'_> {
         let commit = pass.iter().copied().rfind(is_commit);
         let moved = || {
             let mut points = self.now.trace.crash_points.iter().filter(is_same);
-            points.find(|other| failure.is_repeat() && !self.now.is_sql(other))
+            points.find(|other| {
+                failure.is_repeat() && matches!(self.now.request(other), Some(Request::CallOutside { .. }))
+            })
         };
         match same {
-            Some(same) if self.now.is_sql(same) => commit.or(Some(same)),
+            Some(same) if matches!(self.now.request(same), Some(Request::Sql { .. })) => commit.or(Some(same)),
             Some(same) => Some(same),
             None => moved().or(commit),
         }
@@ -184,7 +196,7 @@ impl TestPlan<'_> {
     fn end_state(&self, end: &World) -> Vec<String> {
         let scenario = self.now.design.scenario;
         let mut relations = Vec::new();
-        for relation in scenario.promises.iter().flat_map(|promise| promise.relations()) {
+        for relation in scenario.promises.iter().flat_map(read_by) {
             if !relations.contains(&relation) {
                 relations.push(relation);
             }
@@ -194,7 +206,20 @@ impl TestPlan<'_> {
     }
 }
 
-/// "table orders: 2 (`id = 1001, status = 'paid'`; …)"
+fn read_by(promise: &Promise) -> Vec<Relation> {
+    match &promise.kind {
+        PromiseKind::Value { database, select, .. } => {
+            let table = |table| Relation::Table {
+                database: *database,
+                table,
+            };
+            select.tables().into_iter().map(table).collect()
+        }
+        _ => promise.relations(),
+    }
+}
+
+/// "1 row in `shop.orders`: `id = 1001, status = 'paid'`"
 fn relation_state(scenario: &Scenario, end: &World, relation: Relation, language: Language) -> String {
     let program = &scenario.program;
     let (kind, rows): (_, Vec<Row>) = match relation {
@@ -231,7 +256,7 @@ fn relation_state(scenario: &Scenario, end: &World, relation: Relation, language
     }
 }
 
-/// Leaves out what differs from run to run on a real system: serial numbers and times.
+/// Leaves out what differs from run to run on a real system: serial numbers, times and generated uuids.
 fn row_text(scenario: &Scenario, relation: Relation, row: &Row) -> String {
     let columns = scenario
         .program
@@ -241,9 +266,15 @@ fn row_text(scenario: &Scenario, relation: Relation, row: &Row) -> String {
         let mut columns = columns.iter();
         columns.any(|column| *column.name == *name && column.default == sql::Default::Serial)
     };
+    let is_telling = |value: &Value| match value {
+        Value::Null => matches!(relation, Relation::Table { .. }),
+        Value::Time(_) => false,
+        Value::Text(text) => !text.contains(GENERATED_UUID),
+        _ => true,
+    };
     let fields = row
         .fields()
-        .filter(|(name, value)| !is_serial(name) && !matches!(value, Value::Time(_)));
+        .filter(|(name, value)| !is_serial(name) && is_telling(value));
     let fields = Vec::from_iter(fields.map(|(name, value)| format!("{name} = {}", quoted(value))));
     match fields.is_empty() {
         true => String::new(),
