@@ -22,6 +22,7 @@ use crate::export::link::{self, BEFORE_MARK, LinkError, PlayHead, SharedComparis
 use crate::judge::load;
 use crate::language::fault_lines::design_lines;
 use crate::language::outline::without_comments;
+use crate::model::draft::Draft;
 use crate::model::program::Scenario;
 use crate::search::failed_trial;
 use cures::Cures;
@@ -123,7 +124,12 @@ impl ReviewWriter<'_> {
             }
             None => texts::review_head(language, &counts, &title),
         };
-        let lead = format!("{} {}", now.symbol(), now.word(language));
+        let draft = self
+            .task
+            .answer
+            .draft()
+            .map(|_| format!("{} · ", Draft::word(language)));
+        let lead = format!("{} {}{}", now.symbol(), draft.unwrap_or_default(), now.word(language));
         Part::Paragraph(Sentence::led(lead, format!(" · {text}")))
     }
 

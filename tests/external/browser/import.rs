@@ -151,10 +151,10 @@ fn a_diagram_becomes_a_sound_design_and_a_comment() {
         let comment = clipboard(page).await;
         for part in [
             "**✓ Healthy",
-            "6 of 10 → 15 of 15",
-            "+service Relay",
-            "was weakened",
-            "can still happen",
+            "After the change: 15 of 15",
+            "into the outbox instead",
+            "accepted as a risk",
+            "Accepted risk",
         ] {
             assert!(comment.contains(part), "{part}\n{comment}");
         }

@@ -117,15 +117,12 @@ impl<'a> CheckedDesign<'a> {
         }
     }
 
-    /// "Lost", "Draft · Lost", or "Healthy (with a doubt)".
+    /// "Lost", or "Healthy (with a doubt)".
     pub fn word(&self, language: Language) -> String {
         let (word, doubts) = (self.verdict().word(language), self.doubts().len());
-        match Draft::of(self.text) {
-            Some(_) => format!("{} · {word}", Draft::word(language)),
-            None if self.verdict().is_healthy() && doubts > 0 => {
-                format!("{word} ({})", texts::design_doubts(language, &doubts))
-            }
-            None => word.to_owned(),
+        match self.verdict().is_healthy() && doubts > 0 {
+            true => format!("{word} ({})", texts::design_doubts(language, &doubts)),
+            false => word.to_owned(),
         }
     }
 

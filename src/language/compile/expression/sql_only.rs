@@ -30,8 +30,8 @@ impl Compiler<'_> {
             ("mod", _) | ("round" | "trunc", [_, _, _, ..]) => {
                 return Some(self.argument_count(name, 2, arguments.len()));
             }
-            ("round", [number, places]) => return Some(self.to_places(Function::Round, number, places)),
-            ("trunc", [number, places]) => return Some(self.to_places(Function::Truncate, number, places)),
+            ("round", [number, places]) => return Some(self.with_places(Function::Round, number, places)),
+            ("trunc", [number, places]) => return Some(self.with_places(Function::Truncate, number, places)),
             _ => {}
         }
         if let Some(signature) = signatures::sql_function(&name.text) {
@@ -46,7 +46,7 @@ impl Compiler<'_> {
         Some(self.report(name.span, Problem::NotInSql(format!("{}()", name.text))))
     }
 
-    fn to_places(&mut self, function: Function, number: &Expression, places: &Expression) -> Typed {
+    fn with_places(&mut self, function: Function, number: &Expression, places: &Expression) -> Typed {
         let arguments = vec![
             self.argument(number, Kind::Numeric).expr,
             self.wanted(places, &Type::Int),

@@ -195,10 +195,7 @@ fn over_row(value: &Expression, table: &Ident, row: Vec<SelectItem>) -> Expressi
         on: None,
     };
     let item = SelectItem::Expression(value.clone(), None);
-    node(
-        span,
-        ExpressionKind::Scalar(select(span, vec![item], vec![from]).into()),
-    )
+    node(span, ExpressionKind::Scalar(select(span, vec![item], vec![from])))
 }
 
 fn select(span: Span, items: Vec<SelectItem>, from: Vec<FromItem>) -> SelectSyntax {
