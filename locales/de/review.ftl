@@ -37,7 +37,7 @@ review-offer-lines = Die Zeilen dieser Änderung und was sie kostet
 ## Was zu ändern ist
 
 review-changes = Was zu ändern ist
-review-one-transaction = Alle Schreibzugriffe in einer Transaktion ausführen.
+review-one-transaction = Alle SQL-Anweisungen in einer Transaktion ausführen.
 review-transaction = Die Schritte von `{ $first }` bis `{ $last }` in einer Transaktion ausführen.
 review-own-transaction = `{ $line }` in einer eigenen Transaktion ausführen.
 review-step-inbox = Zuerst `{ $id }` in die Inbox eintragen, als Consumer `{ $consumer }`.

@@ -42,7 +42,7 @@ review-offer-lines = The lines of this change, and its costs
 ## What to change
 
 review-changes = What to change
-review-one-transaction = Make all writes in one transaction.
+review-one-transaction = Run all its SQL in one transaction.
 # Arguments: $first, $last
 review-transaction = Run the steps from `{ $first }` to `{ $last }` in one transaction.
 review-own-transaction = Run `{ $line }` in a transaction of its own.

@@ -64,7 +64,7 @@ fn a_repaired_saga_has_its_steps_its_sql_and_a_test_for_each_failure() {
         &comment,
         &[
             "Before: Lost, 11 of 18 crash points hold. After the change: 46 of 46 crash points hold.",
-            "- **Warehouse**, on a message from `events`: Make all writes in one transaction. First insert the id of the message",
+            "- **Warehouse**, on a message from `events`: Run all its SQL in one transaction. First insert the id of the message",
             "Where it publishes `refusals`, insert that message into the outbox instead",
             "Each call to `refunds` needs an idempotency key made of that name and `order_id`",
             "values ('refunds', jsonb_build_object('order_id', $1::int));",
@@ -167,4 +167,26 @@ fn names_stay_text_in_the_table_and_in_the_sql() {
         ORCHESTRATION.split("\npromise value").next().unwrap_or_default()
     );
     assert_has(&comment(&mut text(&with_bar)), &[r"| a \| b `c \|\| d` |"]);
+}
+
+#[test]
+fn a_typed_change_is_given_as_lines_in_their_blocks() {
+    let design = |steps: &str| {
+        format!(
+            "scenario mine\ndatabase db\n  table items (id int primary key)\nbroker bus\n  queue jobs\n\
+             service Shop\n  at 0s publish jobs (id = 1)\nservice Worker on db\n  receive jobs as m\n{steps}\
+             promise one db.items for each bus.jobs matching effect.id = cause.id\n"
+        )
+    };
+    let work = "    if m.id > 0\n      insert into items (id) values (:m.id) on conflict do nothing\n";
+    let mut model = open_at("");
+    update(
+        &mut model,
+        Command::Open(Opening::Design(design(&format!("    ack m\n{work}")).into())),
+    );
+    update(&mut model, Command::Edit(design(&format!("{work}    ack m\n")).into()));
+    assert_has(
+        &comment(&mut model),
+        &["Move `ack m` behind `if m.id > 0 { … }`.", "| other order of steps |"],
+    );
 }

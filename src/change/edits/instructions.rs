@@ -21,7 +21,7 @@ use crate::model::program::Scenario;
 /// One thing to do. Lines and fields are as the text has them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Instruction {
-    /// All writes of the handler share a transaction.
+    /// All SQL statements of the handler share one transaction.
     OneTransaction,
     Transaction {
         first: String,

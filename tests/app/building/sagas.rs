@@ -431,7 +431,7 @@ fn the_review_of_a_built_saga_compares_it_with_its_last_addition() {
     let review = crate::offers::comment(&mut model);
     let steps = Vec::from_iter(review.lines().filter(|line| line.starts_with("- **")));
     assert!(
-        steps[0].starts_with("- **Shop**, in `save`: Make all writes in one transaction."),
+        steps[0].starts_with("- **Shop**, in `save`: Run all its SQL in one transaction."),
         "{review}"
     );
     assert!(steps[1].starts_with("- **Relay**: "), "{review}");

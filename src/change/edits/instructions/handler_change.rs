@@ -2,6 +2,7 @@
 
 use super::lines::{Line, Request, Role, lines_of, on_one_line};
 use super::{Design, Instruction};
+use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{action, encloses};
 use crate::language::outline::{Block, unshared_lines};
@@ -56,8 +57,7 @@ impl Comparison<'_, '_> {
         let editable = self.after.editable;
         let work = self.new.iter().filter_map(|line| {
             let step = editable.steps_at(line.block).find(|step| step.reads_or_writes())?;
-            let begin = step.transaction().map(|open| open.begin);
-            (begin.is_some() || step.writes()).then_some((begin, line.block))
+            Some((step.transaction().map(|open| open.begin), line.block))
         });
         let work = Vec::from_iter(work);
         if work.iter().all(|(begin, _)| begin.is_some() && *begin == work[0].0) {
@@ -167,9 +167,7 @@ impl Comparison<'_, '_> {
     fn as_lines(&mut self, index: usize, added: &[usize]) -> Instruction {
         let (editable, block) = (self.after.editable, self.new[index].block);
         let line = editable.code(&block.words);
-        let earlier = self.new[1.min(index)..index].iter().map(|other| other.block);
-        let behind = earlier.rev().find(|other| other.line != block.line);
-        let behind = behind.map(|other| editable.code(&other.words));
+        let behind = predecessor(editable, block);
 
         let verb = |block: &Block<'_>| {
             let first = action(block).first().or(block.words.first());
@@ -190,7 +188,8 @@ impl Comparison<'_, '_> {
         }
         let line = on_one_line(editable, block);
         let mut inner = (index + 1..self.new.len()).take_while(|other| encloses(block, self.new[*other].block));
-        match inner.all(|other| added.contains(&other)) {
+        // The `ack` of a new `on` block only looks like the one that was there.
+        match block.is("on") || inner.all(|other| added.contains(&other)) {
             true => Instruction::Add { line, behind },
             false => Instruction::Enclose { block: line },
         }
@@ -214,6 +213,19 @@ impl Comparison<'_, '_> {
             })
         };
         parties.filter(|party| called(party)).filter_map(keyed).collect()
+    }
+}
+
+/// The statement in front of this one in its block, or else the head of that block. `None` at the start of a handler.
+fn predecessor(editable: &Editable<'_>, block: &Block<'_>) -> Option<String> {
+    let [_service, ref owners @ .., _] = editable.path_to(block.line)[..] else {
+        return None;
+    };
+    let owner = owners.last()?;
+    match owner.children.iter().rfind(|other| other.line < block.line) {
+        Some(other) if other.children.is_empty() => Some(editable.code(&other.words)),
+        Some(other) => Some(format!("{} {{ … }}", editable.code(&other.words))),
+        None => (owners.len() > 1).then(|| editable.code(&owner.words)),
     }
 }
 
