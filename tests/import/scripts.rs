@@ -143,6 +143,11 @@ fn a_foreign_key_stays_beside_the_defaults() {
 #[test]
 fn each_part_that_is_left_out_has_a_note() {
     assert_gives(
+        "create table a (n int); insert into a values (1); alter table a alter n type bigint using n + n;",
+        &["table a (n bigint)", "insert into a (n) values (1)"],
+        &["a: using n + n"],
+    );
+    assert_gives(
         include_str!("sql/s12-unlogged-only.sql"),
         &["table leases (name text primary key)"],
         &["leases: UNLOGGED"],

@@ -88,6 +88,9 @@ impl Schema {
             own.not_null = change == "set not null";
         } else if words.eat("set data type|type") {
             own.kind = dialect::column_type(words.until(OPTIONS)).0;
+            if words.has("using") && !self.tables[table].rows.is_empty() {
+                self.note_part(table, SqlNote::NotSimulated, words.0);
+            }
         } else if words.eat("add") {
             return self.column_option(table, column, &mut words);
         } else if words.at("restart") {
