@@ -1,5 +1,5 @@
 // Measures the waits at real size, beside an earlier release. Needs an idle machine.
-// `node benches/waits.mjs commands PROGRAM [EARLIER_PROGRAM]`, or `node benches/waits.mjs page|answers PROGRAM DIST [EARLIER_DIST]`.
+// `node benches/waits.mjs commands PROGRAM [EARLIER_PROGRAM]`, or `node benches/waits.mjs page|drags|answers PROGRAM DIST [EARLIER_DIST]`.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -37,7 +37,7 @@ const textOf = (path) => readFileSync(`${path}.crash`, 'utf8');
  */
 function print(name, [now, earlier]) {
   /** @param {number} time */
-  const shown = (time) => `${time >= WAIT_MAX_MS ? `over ${WAIT_MAX_MS}` : time.toFixed(0)} ms`;
+  const shown = (time) => `${time >= WAIT_MAX_MS ? `over ${WAIT_MAX_MS}` : time.toFixed(time < 100 ? 1 : 0)} ms`;
   for (const [wait, time] of Object.entries(now)) {
     const ratio = earlier?.[wait] ? `, earlier ${shown(earlier[wait])}, ratio ${(time / earlier[wait]).toFixed(2)}` : '';
     console.log(`${name.split('/').at(-1)}: ${wait}: ${shown(time)}${ratio}`);
@@ -109,26 +109,45 @@ const longestTask = (tab) => tab.run(() => {
   return Math.max(50, ...tasks);
 });
 
+/** @param {number[]} values */
+const median = (values) => values.toSorted((one, other) => one - other)[values.length >> 1];
+
 /**
- * Returns the median time of the main thread for a step of a drag.
+ * Returns the time of the main thread for a mouse event and the frame that shows it.
  * @param {Tab} tab
+ * @param {() => Promise<unknown>} action
  */
-async function dragStep(tab) {
+async function timeFrame(tab, action) {
   /** @returns {Promise<number>} */
   const busy = async () => (await tab.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
+  const before = await busy();
+  await action();
+  await tab.run(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
+  return await busy() - before;
+}
+
+/**
+ * Drags the crash three times over the dots of all lanes, and drops it on another one each time. The times are medians.
+ * @param {Tab} tab
+ * @param {string} fragment
+ * @returns {Promise<Times>}
+ */
+async function timeDrags(tab, fragment) {
+  await tab.load(fragment);
+  await tab.started();
+  await tab.until(hasCount);
   await tab.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const [handle] = await centres(tab, '.marker-handle');
-  const steps = [];
-  await mouse(tab, 'mousePressed', handle, 1);
-  for (const stop of (await centres(tab, '.cell')).slice(0, 15)) {
-    const before = await busy();
-    await mouse(tab, 'mouseMoved', stop, 1);
-    await sleep(30);
-    steps.push(await busy() - before);
+  const [steps, drops] = [[], []];
+  for (let round = 0; round < 3; round++) {
+    await sleep(2500);
+    const [handle] = await centres(tab, '.marker-handle');
+    const stops = (await centres(tab, '.cell')).filter(({ x, y }) => x > 0 && x < 1366 && y > 0 && y < 680).slice(0, 30);
+    stops.length -= round;
+    await mouse(tab, 'mousePressed', handle, 1);
+    for (const stop of stops) steps.push(await timeFrame(tab, () => mouse(tab, 'mouseMoved', stop, 1)));
+    drops.push(await timeFrame(tab, () => mouse(tab, 'mouseReleased', stops.at(-1), 0)));
   }
-  await mouse(tab, 'mouseMoved', handle, 1);
-  await mouse(tab, 'mouseReleased', handle, 0);
-  return steps.sort((one, other) => one - other)[steps.length >> 1];
+  return { 'drag step': median(steps), drop: median(drops) };
 }
 
 /**
@@ -158,7 +177,6 @@ async function timePage(tab, fragment, fails) {
     times['first offer'] = await timeUntil(tab, () => click(tab, '.verdict .offer'), hasOffer);
     await click(tab, '.dialog-head button');
   }
-  if ((await centres(tab, '.marker-handle')).length) times['drag step'] = await dragStep(tab);
 
   await click(tab, '.tab-program');
   await tab.until(() => Boolean(document.querySelector('.program-field')));
@@ -252,8 +270,17 @@ async function measureAnswers(paths) {
   }
 }
 
+/** @param {string[]} paths */
+async function measureDrags(paths) {
+  const stories = ['outbox/O1', 'outbox/O5', 'inbox/I1'].map((name) => `src/catalog/scenarios/${name}`);
+  for (const path of [...stories, 'tests/fixtures/size/rides']) print(path, await inEachPage(paths, textOf(path), timeDrags));
+  const saga = `${textOf('tests/fixtures/answers/refusal-repaired')}crash after Shop.commit.1 restart 5s\n`;
+  print('a built saga', await inEachPage(paths, saga, timeDrags));
+}
+
 const [part, ...paths] = process.argv.slice(2);
 if (part === 'commands' && paths.length > 0) measureCommands(paths);
 else if (part === 'page' && paths.length > 1) await measurePages(paths);
+else if (part === 'drags' && paths.length > 1) await measureDrags(paths);
 else if (part === 'answers' && paths.length > 1) await measureAnswers(paths);
-else throw new Error('usage: waits.mjs commands PROGRAM [EARLIER_PROGRAM] | page|answers PROGRAM DIST [EARLIER_DIST]');
+else throw new Error('usage: waits.mjs commands PROGRAM [EARLIER_PROGRAM] | page|drags|answers PROGRAM DIST [EARLIER_DIST]');
