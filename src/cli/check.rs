@@ -142,11 +142,15 @@ impl CheckCommand {
     }
 
     fn examine(&self, inventory: &Inventory) -> Result<Vec<ExaminedScenario>, CliError> {
+        let explained = match self.format == Format::Junit || self.baseline.is_some() {
+            true => examine::Explained::EachProblem,
+            false => examine::Explained::FirstOfFinding,
+        };
         self.threads.during("Checking", |workers| {
             let examined = workers.map(&inventory.found, |found| match found {
                 Found::Scenario(document) => {
                     workers.bar.set_message(printable::escaped(&document.file.name));
-                    Some(examine::examine(document, self.events, workers))
+                    Some(examine::examine(document, self.events, explained, workers))
                 }
                 Found::Unread(file, remarks) => Some(ExaminedScenario::unread(file, remarks)),
                 Found::GuessedEmpty {

@@ -19,7 +19,7 @@ mod naming;
 mod write_only;
 mod writes;
 
-use crate::base::fact::{Change, EventId};
+use crate::base::fact::{Change, EventId, INITIAL};
 use crate::base::generated_uuids::has_generated_uuid;
 use crate::base::texts::Language;
 use crate::base::value::{Row, Value};
@@ -29,6 +29,7 @@ use crate::judge::describe::Mailers;
 use crate::judge::verdict::item_key::item_key;
 use crate::judge::verdict::{self, Subject, UuidNames};
 use crate::model::program::{InstanceId, Program, Promise, Relation, Request, Scenario};
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use writes::Writes;
@@ -116,6 +117,8 @@ pub struct Journeys {
     is_cut: bool,
     lease_word: LeaseWord,
     write_only: Vec<Relation>,
+    /// For each event the relations in which it has committed facts.
+    changed: OnceCell<BTreeMap<EventId, Vec<Relation>>>,
 }
 
 impl Journeys {
@@ -145,6 +148,7 @@ impl Journeys {
             lease_word: LeaseWord::KEYWORD,
             mailers: Mailers::default(),
             write_only: Vec::new(),
+            changed: OnceCell::new(),
         };
         journeys.find_items(promises, trace);
         item_names::assign(&mut journeys);
@@ -157,6 +161,23 @@ impl Journeys {
     /// The scenario's word for a lease: "visibility timeout".
     pub(crate) fn lease_word(&self, language: Language) -> &'static str {
         self.lease_word.text(language)
+    }
+
+    /// The relations that [matter](Journeys::matters) and in which an event of this trace has committed facts.
+    pub(crate) fn changed_by(&self, event: EventId, trace: &Trace) -> &[Relation] {
+        let changed = self.changed.get_or_init(|| {
+            let mut changed: BTreeMap<EventId, Vec<Relation>> = BTreeMap::new();
+            for relation in self.program.relations().filter(|relation| self.matters(*relation)) {
+                for fact in trace.last.facts(relation).iter().filter(|fact| fact.stamp != INITIAL) {
+                    let relations = changed.entry(fact.stamp.event).or_default();
+                    if relations.last() != Some(&relation) {
+                        relations.push(relation);
+                    }
+                }
+            }
+            changed
+        });
+        changed.get(&event).map_or(&[], Vec::as_slice)
     }
 
     /// False for a table that no promise names and that the services only write, such as an audit log.

@@ -32,6 +32,8 @@ pub struct FindingGroup<'a> {
     pub later: u32,
     /// The first of the consecutive crash points of the service that have this breach. It stands for their common cause.
     pub cause: &'a Point,
+    /// Another group gives their finding its words. Set by [`mark_followers`].
+    pub is_follower: bool,
 }
 
 impl<'a> Crashes<'a> {
@@ -107,6 +109,7 @@ impl<'a> Crashes<'a> {
                         first,
                         later: 0,
                         cause: before.get(&breach).copied().unwrap_or(&first.point),
+                        is_follower: false,
                     }),
                 }
                 causes.insert(breach, groups[index].cause);
@@ -134,6 +137,20 @@ impl<'a> Crashes<'a> {
         let trace = run(&self.scenario.program, &faults, self.events_max);
         let findings = verdict::assess(self.scenario, &faults, &trace.last, trace.ended).findings;
         (trace, findings)
+    }
+}
+
+/// Of the groups with one kind and cause, the first at the point of that cause speaks for all; see `findings`.
+pub fn mark_followers(groups: &mut [FindingGroup<'_>]) {
+    let mut leaders = BTreeMap::new();
+    for (index, group) in groups.iter().enumerate() {
+        if group.first.point == *group.cause {
+            leaders.entry((group.breach.1, group.cause)).or_insert(index);
+        }
+    }
+    for (index, group) in groups.iter_mut().enumerate() {
+        let leader = leaders.get(&(group.breach.1, group.cause));
+        group.is_follower = leader.is_some_and(|leader| *leader != index);
     }
 }
 

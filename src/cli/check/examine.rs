@@ -2,7 +2,7 @@
 //!
 //! A broken promise is a problem for each step after which a crash breaks it, at the line of this step. `findings` joins them.
 
-use super::crashes::{BrokenPromiseKind, Crashes, FindingGroup, unexpected};
+use super::crashes::{BrokenPromiseKind, Crashes, FindingGroup, mark_followers, unexpected};
 use super::documents::{CheckedDocument, LineRemark};
 use super::problem::{CheckProblem, ExaminedScenario, ProblemKind};
 use crate::base::limits::{CHECK_EVENTS, CHECK_WORK, QUICK_CHECK_WORK};
@@ -38,9 +38,22 @@ const LANGUAGE: Language = Language::En;
 /// Findings of one run that get a cause. A crash early in a chain breaks every later promise for the same reason.
 const EXPLAINED_MAX: usize = 5;
 
-pub fn examine(document: &CheckedDocument, chosen_limit: Option<u32>, workers: &Workers) -> ExaminedScenario {
+/// The problems that need a cause. To find one takes longer than the rest of the check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Explained {
+    /// JUnit lists each, and a baseline can leave any as the first of its finding.
+    EachProblem,
+    FirstOfFinding,
+}
+
+pub fn examine(
+    document: &CheckedDocument,
+    chosen_limit: Option<u32>,
+    explained: Explained,
+    workers: &Workers,
+) -> ExaminedScenario {
     let read = load::read(&document.text);
-    let mut examination = Examination::new(document);
+    let mut examination = Examination::new(document, explained);
     let (mut id, mut notes, mut assumed) = (String::new(), Vec::new(), Vec::new());
     let mut has_lines_left_out = false;
     match read {
@@ -111,7 +124,7 @@ pub fn swept(
     crashes: Option<&Crashes<'_>>,
     doubts: &[Doubt],
 ) -> ExaminedScenario {
-    let mut examination = Examination::new(document);
+    let mut examination = Examination::new(document, Explained::EachProblem);
     examination.broken(scenario, without.faults(), without, None);
     if let Some(crashes) = crashes {
         examination.tried = crashes.tried_points().map(crash_line).collect();
@@ -153,6 +166,9 @@ impl CheckProblem {
 
 struct Examination<'a> {
     document: &'a CheckedDocument,
+    /// The lines of its text. A long diagram has many problems, and each asks for two.
+    lines: Vec<&'a str>,
+    explained: Explained,
     tried: Vec<String>,
     problems: Vec<CheckProblem>,
     /// Promises and the kinds in which they were reported as broken.
@@ -165,9 +181,11 @@ struct Examination<'a> {
 }
 
 impl<'a> Examination<'a> {
-    fn new(document: &'a CheckedDocument) -> Examination<'a> {
+    fn new(document: &'a CheckedDocument, explained: Explained) -> Examination<'a> {
         Examination {
             document,
+            lines: document.text.lines().collect(),
+            explained,
             tried: Vec::new(),
             problems: Vec::new(),
             seen: BTreeSet::new(),
@@ -175,6 +193,11 @@ impl<'a> Examination<'a> {
             unfinished: Vec::new(),
             short_sweep: None,
         }
+    }
+
+    fn line(&self, number: u32) -> &'a str {
+        let index = (number as usize).saturating_sub(1);
+        self.lines.get(index).copied().unwrap_or_default()
     }
 
     /// Returns the notes on the defaults of brokers that can change the result. Without a whole sweep, each of them can.
@@ -269,18 +292,13 @@ impl<'a> Examination<'a> {
     fn promise_line(&self, scenario: &Scenario, failure: &TrialFailure) -> Option<u32> {
         let lines = Vec::from_iter(scenario.promises.iter().map(|promise| promise.line));
         let later = lines.get(failure.finding.as_ref()?.promise..)?;
-        let same = later
-            .iter()
-            .find(|line| self.document.line(**line).trim() == failure.promise);
+        let same = later.iter().find(|line| self.line(**line).trim() == failure.promise);
         same.or(later.first()).copied()
     }
 
     /// The place in the file and the text of the promise in a line.
     fn promise(&self, line: u32) -> (u32, String) {
-        (
-            self.document.place(line, 1).0,
-            self.document.line(line).trim().to_owned(),
-        )
+        (self.document.place(line, 1).0, self.line(line).trim().to_owned())
     }
 
     /// Returns the length of the run as written.
@@ -413,6 +431,9 @@ impl<'a> Examination<'a> {
     fn crash_points(&mut self, scenario: &Scenario, crashes: &Crashes<'_>) {
         let mut groups = crashes.groups();
         groups.retain(|group| !self.seen.contains(&group.breach));
+        if self.explained == Explained::FirstOfFinding {
+            mark_followers(&mut groups);
+        }
         for groups in groups.chunk_by(|one, next| one.first.point == next.first.point) {
             self.crash_point(scenario, crashes, groups);
         }
@@ -434,7 +455,7 @@ impl<'a> Examination<'a> {
             let Some(finding) = first_findings.get(&group.breach) else {
                 continue;
             };
-            let explanation = (index < EXPLAINED_MAX).then(|| explainer.why(finding));
+            let explanation = (index < EXPLAINED_MAX && !group.is_follower).then(|| explainer.why(finding));
             let mut problem = self.problem(scenario, finding, explanation.as_ref(), &format!("if {place}"));
             problem.why += &repeated_work(scenario, &trace);
             (problem.fault, problem.cause) = (crash_line(point), crash_line(group.cause));
@@ -527,7 +548,7 @@ impl<'a> Examination<'a> {
 
     /// Adds a problem at a line of the text; without a column at the first word of the line.
     fn add(&mut self, line: u32, problem: CheckProblem) {
-        let text = self.document.line(line);
+        let text = self.line(line);
         let blanks = u32::try_from(text.len() - text.trim_start().len()).unwrap_or(0);
         let column = if problem.column == 0 {
             blanks + 1

@@ -224,6 +224,11 @@ impl Queue {
         self.messages
     }
 
+    /// True if a message of another queue was ever moved here.
+    pub(crate) fn has_taken_foreign(&self) -> bool {
+        !self.moved_here.is_empty()
+    }
+
     /// Records the fact that a message of another queue was moved here, as `place`. One that returns is known already.
     pub(super) fn accept_moved(&mut self, message: &Message, place: (u16, u32), stamp: Stamp) {
         if message.origin.0 == place.0 || self.moved_here.contains_key(&message.origin) {

@@ -219,7 +219,8 @@ impl World {
     /// Dead letters of a queue: in its dead-letter queue, or kept by the queue itself.
     pub fn dead_letters(&self, program: &Program, queue: u16) -> Vec<&crate::engine::broker::Message> {
         let mut found: Vec<_> = self.queue(queue).dead().collect();
-        for other in (0..program.queues.len() as u16).filter(|other| *other != queue) {
+        let others = (0..program.queues.len() as u16).filter(|other| *other != queue);
+        for other in others.filter(|other| self.broker.queue(*other).has_taken_foreign()) {
             found.extend(self.queue(other).present().filter(|message| message.origin.0 == queue));
         }
         found

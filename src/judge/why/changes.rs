@@ -64,7 +64,7 @@ impl<'a> TraceQuery<'a> {
     /// The facts that an event committed.
     pub fn facts_of(&self, id: EventId) -> Vec<(Entry, &'a Fact)> {
         let mut found = Vec::new();
-        for relation in self.program.relations().filter(|own| self.journeys.matters(*own)) {
+        for &relation in self.journeys.changed_by(id, self.trace) {
             let log = self.evidence.facts(relation);
             let first = log.partition_point(|fact| fact.stamp == INITIAL || fact.stamp.event < id);
             let later = (first..).map_while(|at| log.get(at));
