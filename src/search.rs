@@ -41,6 +41,7 @@ mod timing;
 mod trial_failure;
 mod ways_to_fail;
 
+use comparison::OutcomePrint;
 pub(crate) use comparison::{Change, Comparison, Difference, EditedEnd, compare_edited};
 pub(crate) use crash_harm::CrashHarm;
 pub use crash_sweep::{CheckOptions, CrashSweep, SweptPoint, kept_in_sweeps};
@@ -227,7 +228,7 @@ pub struct Search {
     tolerance: Tolerance,
     comparison: Option<Rc<Comparison>>,
     /// The single faults whose runs break no promise, and may end otherwise than the run without them.
-    suspects: Vec<Fault>,
+    suspects: Vec<(Fault, OutcomePrint)>,
     /// The single crashes that break a promise. `None`: they are not kept.
     breaches: Option<Vec<(Point, Rc<[Breach]>)>>,
 }
@@ -236,8 +237,8 @@ pub struct Search {
 struct JudgedEnd {
     verdict: Verdict,
     worst: Option<Rc<Finding>>,
-    /// See [`Comparison::may_differ`].
-    may_differ: bool,
+    /// See [`Comparison::other_outcome`].
+    other_outcome: Option<OutcomePrint>,
     breaches: Option<Rc<[Breach]>>,
 }
 
@@ -346,13 +347,13 @@ impl Search {
         let mut judge = |world: &World, ended: Ended| {
             let conclusion = conclude(scenario, standing, world, ended, strikes, &self.tolerance);
             let may_pass = matches!(conclusion.verdict, Verdict::Healthy | Verdict::NothingPromised);
-            let may_differ = may_pass && self.comparison.as_ref().is_some_and(|own| own.may_differ(world));
+            let comparison = self.comparison.as_ref().filter(|_| may_pass);
             JudgedEnd {
                 verdict: conclusion.verdict,
                 breaches: (keeps_breaches && !conclusion.findings.is_empty())
                     .then(|| Breach::all(scenario, &conclusion.findings)),
                 worst: conclusion.findings.into_iter().next().map(Rc::new),
-                may_differ,
+                other_outcome: comparison.and_then(|comparison| comparison.other_outcome(world)),
             }
         };
         let (whole, progress, smallest) = (self.query.whole, &mut self.progress, &mut self.smallest);
@@ -360,7 +361,7 @@ impl Search {
         let mut report = |explored: &ExploredSet<JudgedEnd>| {
             let end = &explored.result;
             if let [crash @ Fault::Crash(point, _)] = &*explored.faults {
-                suspects.extend(end.may_differ.then(|| crash.clone()));
+                suspects.extend(end.other_outcome.map(|outcome| (crash.clone(), outcome)));
                 if let Some((kept, own)) = breaches.as_mut().zip(end.breaches.clone()) {
                     kept.push((point.clone(), own));
                 }

@@ -61,8 +61,8 @@ pub use history::{ChangedRow, Pass, PassOutcome, RunHistory, StepDetail, UsedSta
 pub use injection::{FaultFilter, InjectionSite};
 pub use lineage::{Entry, Lineage, Source};
 pub(crate) use outlook::Outlook;
+pub(crate) use run::Input;
 pub use run::{EVENTS_MAX, RunInProgress, Trace, beyond_until, end_of, run};
-pub(crate) use run::{Input, end_without};
 pub use start::check;
 pub use timing::backoff;
 pub use world::{Instance, World};

@@ -5,10 +5,10 @@
 mod inputs;
 mod outcome;
 
-pub(crate) use outcome::{Change, Difference, EditedEnd, compare_edited};
+pub(crate) use outcome::{Change, Difference, EditedEnd, OutcomePrint, compare_edited};
 
 use crate::engine::simulation::trace::Ended;
-use crate::engine::simulation::{Trace, World, beyond_until, end_of, end_without};
+use crate::engine::simulation::{Trace, World, beyond_until, end_of};
 use crate::judge::verdict::missing_effects;
 use crate::model::program::{Fault, Relation, Scenario};
 use inputs::{Inputs, Reference};
@@ -34,6 +34,7 @@ struct RunEnd {
     world: World,
     ended: Ended,
     outcome: Outcome,
+    print: OutcomePrint,
     /// The end long after `until`.
     later: OnceCell<(World, Outcome)>,
 }
@@ -55,9 +56,22 @@ impl Comparison {
 
     /// A quick test that needs no further run. False if the end has no difference.
     pub fn may_differ(&self, world: &World) -> bool {
-        !(self.rules)
-            .differences(&self.usual.outcome, &self.rules.outcome(world))
-            .is_empty()
+        self.other_outcome(world).is_some()
+    }
+
+    /// The same test. Returns what [`Comparison::lacks_only_inputs`] needs of an end that may differ.
+    pub fn other_outcome(&self, world: &World) -> Option<OutcomePrint> {
+        let outcome = self.rules.outcome(world);
+        let differences = self.rules.differences(&self.usual.outcome, &outcome);
+        (!differences.is_empty()).then(|| outcome.print())
+    }
+
+    /// True if a crash has no difference, because its outcome is that of a run without the inputs that it kept out. That is so for
+    /// most crashes, and spares making their run again.
+    pub fn lacks_only_inputs(&self, crash: &Fault, outcome: OutcomePrint) -> bool {
+        let inputs = self.inputs.get_or_init(|| Inputs::of(&self.trace));
+        let mut references = inputs.references(&self.trace, crash).into_iter();
+        references.any(|reference| self.kept_end(reference).print == outcome)
     }
 
     /// Returns the differences that a crash makes, the most telling first.
@@ -124,7 +138,7 @@ impl Comparison {
     fn end(&self, reference: &Reference) -> Rc<RunEnd> {
         let (program, standing) = (&self.scenario.program, self.trace.faults());
         let end = match reference {
-            Reference::Without(inputs) => end_without(program, standing, inputs, self.events_max),
+            Reference::Without(inputs) => self.trace.end_without(inputs, self.events_max),
             Reference::With(crash) => {
                 let faults = [standing, std::slice::from_ref(crash)].concat();
                 end_of(program, &faults, self.events_max)
@@ -166,8 +180,10 @@ impl Comparison {
 
 impl RunEnd {
     fn new(rules: &OutcomeRules, (world, ended): (World, Ended)) -> Rc<RunEnd> {
+        let outcome = rules.outcome(&world);
         Rc::new(RunEnd {
-            outcome: rules.outcome(&world),
+            print: outcome.print(),
+            outcome,
             world,
             ended,
             later: OnceCell::new(),

@@ -3,7 +3,7 @@
 //! By default that is one crash at each crash point, with a restart after 5 s. The text's own crashes and pauses are left out then; its
 //! other faults strike in every run. Only [`super::DesignCheck`] may start a sweep, so that all results agree.
 
-use super::comparison::{Comparison, Difference};
+use super::comparison::{Comparison, Difference, OutcomePrint};
 use super::doubt::Doubt;
 use super::sample::{Sample, Sampling};
 use super::short_sweep::ShortSweep;
@@ -138,7 +138,7 @@ pub struct CrashSweep {
     /// `None` if it was not asked for, or the run is too long.
     pub(super) comparison: Option<Rc<Comparison>>,
     /// Crashes that are still to compare.
-    suspects: VecDeque<Fault>,
+    suspects: VecDeque<(Fault, OutcomePrint)>,
     /// `None` when it is over.
     search: Option<Search>,
     /// See [`crate::engine::simulation::Trace::can_be_swept`].
@@ -371,9 +371,15 @@ impl CrashSweep {
     fn compare_suspects(&mut self, work: u64) -> bool {
         let slice = WorkMeter::start();
         while slice.spent() < work
-            && let Some(crash) = self.suspects.pop_front()
+            && let Some((crash, outcome)) = self.suspects.pop_front()
         {
-            self.compare(crash);
+            let comparison = self
+                .comparison
+                .as_ref()
+                .filter(|_| self.tally.differences.len() < DIFFERENCES_MAX);
+            if comparison.is_some_and(|comparison| !comparison.lacks_only_inputs(&crash, outcome)) {
+                self.compare(crash);
+            }
         }
         self.suspects.is_empty()
     }

@@ -230,37 +230,36 @@ pub(crate) struct Input {
     pub trigger: u16,
 }
 
-/// As [`end_of`], but these inputs never come. They must be sorted.
-pub(crate) fn end_without(
-    program: &Rc<Program>,
-    faults: &[Fault],
-    inputs: &[Input],
-    events_max: u32,
-) -> (World, Ended) {
-    let mut world = begin(program, faults);
-    let mut kernel = Kernel {
-        program,
-        world: &mut world,
-        recorder: &mut NullRecorder,
-        budget: Budget::events(events_max),
-    };
-    loop {
-        let next = kernel.world.agenda.entries().next().map(|((at, _), entry)| (at, entry));
-        if let Some((
-            at,
-            &AgendaEntry::Fire {
-                instance,
-                trigger,
-                life,
-                round,
-            },
-        )) = next
-            && inputs.binary_search(&Input { at, instance, trigger }).is_ok()
-        {
-            kernel.world.agenda.pop();
-            kernel.schedule_next_input(at, instance, trigger, life, round);
-        } else if let Some(ended) = kernel.turn() {
-            return (world, ended);
+impl Trace {
+    /// The end of this run if these inputs never come. They must be sorted. Up to the first of them, both runs are the same.
+    pub(crate) fn end_without(&self, inputs: &[Input], events_max: u32) -> (World, Ended) {
+        let first = inputs.first().map_or(Millis::MAX, |input| input.at);
+        let is_before = |world: &World| world.agenda.next_at().is_some_and(|next| next < first);
+        let mut world = self.checkpoints[self.checkpoints.partition_point(is_before).saturating_sub(1)].clone();
+        let mut kernel = Kernel {
+            program: &self.program,
+            world: &mut world,
+            recorder: &mut NullRecorder,
+            budget: Budget::events(events_max),
+        };
+        loop {
+            let next = kernel.world.agenda.entries().next().map(|((at, _), entry)| (at, entry));
+            if let Some((
+                at,
+                &AgendaEntry::Fire {
+                    instance,
+                    trigger,
+                    life,
+                    round,
+                },
+            )) = next
+                && inputs.binary_search(&Input { at, instance, trigger }).is_ok()
+            {
+                kernel.world.agenda.pop();
+                kernel.schedule_next_input(at, instance, trigger, life, round);
+            } else if let Some(ended) = kernel.turn() {
+                return (world, ended);
+            }
         }
     }
 }

@@ -5,6 +5,7 @@
 //!
 //! A promise allows a copy under `at least one`, a loss under `at most one` or `unless`, and another number of entries under `at most 100`.
 
+use crate::base::fingerprint::{Fingerprint, Reference};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Millis, Name, Row, Value};
 use crate::engine::simulation::World;
@@ -26,6 +27,23 @@ const HOUR: Millis = 3_600_000;
 
 /// For each relation of the rules its entries, sorted.
 pub(super) struct Outcome(Vec<Vec<OutcomeEntry>>);
+
+/// Equal for equal outcomes. Unlike an outcome it is small enough to be kept.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct OutcomePrint((u64, u64));
+
+impl Outcome {
+    pub fn print(&self) -> OutcomePrint {
+        let mut print = Fingerprint::new(Reference::default());
+        for entries in &self.0 {
+            print.count(entries.len());
+            for entry in entries {
+                print.value(&Value::Row(entry.compared.clone()));
+            }
+        }
+        OutcomePrint(print.finish())
+    }
+}
 
 struct OutcomeEntry {
     compared: Row,
