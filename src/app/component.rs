@@ -136,7 +136,7 @@ impl Component for Page {
                     <main class="main">
                         { self.lesson() }
                         if view.lesson.as_ref().is_none_or(|lesson| lesson.shows_title()) {
-                            <Title {language} header={view.header.clone()} greeting={self.greeting()} {ask}
+                            <Title {language} header={view.header.clone()} greeting={self.greeting()} {ask} is_frozen={view.timeline.dragging}
                                 rename={send.saved.reform(SavedMessage::RenameOpen)}>
                                 { beside_title(language, &view.switches, &send.switches) }
                             </Title>

@@ -9,7 +9,21 @@ use std::rc::Rc;
 /// The texts differ in fault lines at most.
 pub fn same_design(one: &str, other: &str) -> bool {
     one == other
+        || has_one_moved_fault(one, other)
         || may_differ_in_faults(one, other) && fault_lines::design_lines(one) == fault_lines::design_lines(other)
+}
+
+/// True if the only difference is one fault line in place of another, as in each step of a drag.
+fn has_one_moved_fault(one: &str, other: &str) -> bool {
+    let mut different = one.lines().zip(other.lines()).filter(|(one, other)| one != other);
+    // A bracket, a quote or a comment could draw the next lines into it.
+    let is_plain = |letter: char| letter.is_alphanumeric() || " .#-_".contains(letter);
+    let is_fault = |line: &str| fault_lines::is_fault_line(line) && line.chars().all(is_plain);
+    one.lines().count() == other.lines().count()
+        && different
+            .next()
+            .is_some_and(|(one, other)| is_fault(one) && is_fault(other))
+        && different.next().is_none()
 }
 
 /// False if the first different line is not blank, no fault line and not below one. This spares reading both texts for each typed letter.

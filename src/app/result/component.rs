@@ -6,7 +6,7 @@ use crate::app::core::command::Command;
 use crate::app::core::kept::DocumentId;
 use crate::app::result::view::{self, CardAction, NoteView, OfferView};
 use crate::app::result::{AdviceAction, ResultMessage, TAB};
-use crate::app::ui::band::{caveat, optional, use_band};
+use crate::app::ui::band::{BandHold, caveat, optional, use_band};
 use crate::app::ui::browser;
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
@@ -54,7 +54,12 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     // A memo runs before the new text is drawn; an effect would measure after it.
     use_memo(verdict.hold, |hold| browser::hold_height(&place, hold.is_some()));
     let subject = (props.document, props.room.has_effects);
-    let (card, more) = use_band(subject, verdict.hold.is_some(), language);
+    let hold = if verdict.hold.is_some() {
+        BandHold::Held
+    } else {
+        BandHold::Free
+    };
+    let (card, more) = use_band(subject, hold, language);
     let measured = place.clone();
     use_effect_with(verdict.hold.is_none().then(|| verdict.clone()), move |settled| {
         let listener = settled.as_ref().map(|_| browser::follow_stuck_height(measured));

@@ -5,16 +5,27 @@ use super::manual::with_code;
 use crate::base::texts::{self, Language};
 use yew::prelude::*;
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum BandHold {
+    Free,
+    /// Its words change, and it must not grow.
+    Held,
+    /// Its words stay, so it is not measured: that would cost a layout of the page.
+    Frozen,
+}
+
 /// Returns the reference for the band's element, and the button that shows the sentences without room. The band takes the height that it
 /// needs anew when `subject` changes, and never grows while it is held.
 #[hook]
-pub fn use_band<S: PartialEq + 'static>(subject: S, is_held: bool, language: Language) -> (NodeRef, Html) {
+pub fn use_band<S: PartialEq + 'static>(subject: S, hold: BandHold, language: Language) -> (NodeRef, Html) {
     let (band, redraw) = (use_node_ref(), use_force_update());
     let kept = use_memo((subject, language), |_| std::cell::RefCell::new(KeptHeight::default()));
     let (element, fitted) = (band.clone(), kept.clone());
     use_effect(move || {
-        let fit = move || fitted.borrow_mut().fit(&element, !is_held);
-        fit();
+        let fit = move || fitted.borrow_mut().fit(&element, hold == BandHold::Free);
+        if hold != BandHold::Frozen {
+            fit();
+        }
         let resized = browser::on_resize(fit);
         move || drop(resized)
     });

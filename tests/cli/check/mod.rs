@@ -398,3 +398,36 @@ fn a_chat_answer_in_a_crash_file_is_checked() {
         .check("answer.crash");
     assert!(status == 0 && notes.contains("Checked 1 scenario"), "{notes}");
 }
+
+#[test]
+fn a_finding_has_the_same_cause_if_only_its_first_problem_is_explained() {
+    let arrow = |index: u32| match index % 2 {
+        0 => format!("  Shop->>Kafka: publish Event{index}\n"),
+        _ => format!("  Shop->>Postgres: insert row{index}\n"),
+    };
+    let text = format!(
+        "sequenceDiagram\n  User->>Shop: order\n{}",
+        String::from_iter((0..12).map(arrow))
+    );
+    let diagram = super::File::new("long.mmd", text.as_bytes());
+    let nothing = super::File::new(
+        "nothing.json",
+        super::out(&["check", "src/catalog/scenarios/outbox/O5.crash", "--format=json"]).as_bytes(),
+    );
+
+    // With a baseline each problem is explained.
+    let findings =
+        |more: &[&str]| super::json(&[&["check", diagram.path(), "--format=json"], more].concat())["findings"].clone();
+    let first_only = findings(&[]);
+    assert_eq!(first_only, findings(&["--baseline", nothing.path()]));
+    let all = first_only.as_array().expect("a list");
+    assert!(
+        all.iter()
+            .any(|finding| finding["same_cause"].as_array().is_some_and(|others| others.len() > 5))
+    );
+    assert!(
+        all.iter()
+            .all(|finding| finding["why"].as_str().is_some_and(|why| why.contains("crashed"))),
+        "{first_only}"
+    );
+}

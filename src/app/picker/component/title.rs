@@ -4,7 +4,7 @@ use super::preset_button;
 use super::title_field::TitleField;
 use crate::app::core::command::{Command, Opening};
 use crate::app::picker::view::{self, PresetChange};
-use crate::app::ui::band::{optional, use_band};
+use crate::app::ui::band::{BandHold, optional, use_band};
 use crate::app::ui::icon::{self, Icon, IconPath};
 use crate::app::ui::send::sends;
 use crate::base::sentences::{sentences, split_first};
@@ -23,6 +23,8 @@ pub struct TitleProps {
     pub greeting: Option<Html>,
     /// Stands at the end of the title's line.
     pub children: Html,
+    /// A drag keeps its words as they are.
+    pub is_frozen: bool,
     pub rename: Callback<String>,
     pub ask: Callback<Command>,
 }
@@ -32,7 +34,11 @@ pub fn Title(props: &TitleProps) -> Html {
     let (language, header, ask) = (props.language, &props.header, &props.ask);
     let (band, more) = use_band(
         (header.document, header.change == PresetChange::Program),
-        false,
+        if props.is_frozen {
+            BandHold::Frozen
+        } else {
+            BandHold::Free
+        },
         language,
     );
     let greeting = props
@@ -60,7 +66,7 @@ pub fn Title(props: &TitleProps) -> Html {
             <p class="scenario-place">{ subtitle(header, language) }</p>
             { props.children.clone() }
             <div class="scenario-about">
-                <p class="scenario-greeting" hidden={greeting.is_none()}>{ greeting.clone() }</p>
+                <p class={classes!("scenario-greeting", greeting.is_some().then_some("scenario-greets"))} hidden={greeting.is_none()}>{ greeting.clone() }</p>
                 <p>
                     { scene(language, header, ask) }
                     { more }

@@ -19,7 +19,9 @@ pub(super) struct ScrollSignsProps {
 pub(super) fn ScrollSigns(props: &ScrollSignsProps) -> Html {
     let hidden = use_state_eq(Vec::<HiddenCard>::new);
     let (setter, sheet) = (hidden.setter(), props.sheet.clone());
-    use_effect_with((props.picture.clone(), props.room), move |_| {
+    // Cards do not move during a drag.
+    let at_rest = (!props.picture.is_dragged).then(|| props.picture.clone());
+    use_effect_with((at_rest, props.room), move |_| {
         let measured = sheet.clone();
         let measure = move || setter.set(browser::hidden_cards(&measured));
         // The result takes its height after this drawing, and so does the picture.
