@@ -92,7 +92,7 @@ bench: tools-wasm tools-release ## measure the engine, Wasm, download size, drag
 	$(WITH) cargo run -q --locked -- pages $(BENCH)
 	$(WITH) node benches/loading.mjs $(BENCH)
 	$(WITH) node benches/typing.mjs $(BENCH)
-	$(WITH) node benches/growth.mjs target/release/crashpoint
+	$(WITH) node benches/growth.mjs target/release/crashpoint $(EARLIER:%=%/target/release/crashpoint)
 	$(WITH) node benches/waits.mjs commands target/release/crashpoint $(EARLIER:%=%/target/release/crashpoint)
 	$(WITH) node benches/waits.mjs page target/release/crashpoint $(BENCH) $(EARLIER:%=%/$(BENCH))
 	$(WITH) node benches/waits.mjs drags target/release/crashpoint $(BENCH) $(EARLIER:%=%/$(BENCH))

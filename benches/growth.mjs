@@ -1,5 +1,5 @@
 // Measures how time and memory grow with the job: each command on a small and on a ten times larger input. Needs an idle machine.
-// `node benches/growth.mjs PROGRAM [WORD]` prints one table, the worst row first. A word selects the rows that have it.
+// `node benches/growth.mjs PROGRAM [EARLIER_PROGRAM]` prints one table, the worst row first.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -120,24 +120,31 @@ async function measure(program, command, folder, files) {
   return costs.reduce((best, cost) => (cost.ms < best.ms ? cost : best));
 }
 
-const [path, word = ''] = process.argv.slice(2);
-if (!path) throw new Error('usage: growth.mjs PROGRAM [WORD]');
-const [program, root] = [resolve(path), mkdtempSync(join(tmpdir(), 'crashpoint-'))];
+/** @type {(costs: [Cost, Cost]) => string} */
+function cells([small, large]) {
+  const over = large.isStopped ? 'over ' : '';
+  const memory = small.megabytes ? (large.megabytes / small.megabytes).toFixed(1) : '';
+  return `${small.ms.toFixed(0)} | ${over}${large.ms.toFixed(0)} | ${over}${(large.ms / small.ms).toFixed(1)} | ${memory}`;
+}
+
+const programs = process.argv.slice(2).map((path) => resolve(path));
+if (!programs.length) throw new Error('usage: growth.mjs PROGRAM [EARLIER_PROGRAM]');
+const root = mkdtempSync(join(tmpdir(), 'crashpoint-'));
 const results = [];
 for (const [what, small, large, input, commands] of ROWS) {
   for (const command of commands) {
-    const name = `${command} | ${small} → ${large} ${what}`;
-    if (!name.includes(word)) continue;
-    const before = await measure(program, command, join(root, 'input'), input(small));
-    const after = await measure(program, command, join(root, 'input'), input(large));
-    results.push({ name, before, after, excess: after.ms / before.ms / (large / small) });
+    /** @type {[Cost, Cost][]} */
+    const costs = [];
+    for (const program of programs) {
+      const at = (/** @type {number} */ size) => measure(program, command, join(root, 'input'), input(size));
+      costs.push([await at(small), await at(large)]);
+    }
+    const excess = costs[0][1].ms / costs[0][0].ms / (large / small);
+    results.push({ excess, row: `| ${command} | ${small} → ${large} ${what} | ${costs.map(cells).join(' | ')} |` });
   }
 }
 rmSync(root, { recursive: true });
 
-console.log('| command | size | small, ms | large, ms | time ratio | memory ratio |\n|---|---|---|---|---|---|');
-for (const { name, before, after } of results.toSorted((one, other) => other.excess - one.excess)) {
-  const over = after.isStopped ? 'over ' : '';
-  const memory = before.megabytes ? (after.megabytes / before.megabytes).toFixed(1) : '';
-  console.log(`| ${name} | ${before.ms.toFixed(0)} | ${over}${after.ms.toFixed(0)} | ${over}${(after.ms / before.ms).toFixed(1)} | ${memory} |`);
-}
+const heads = programs.flatMap((_, index) => [`${index ? 'earlier: ' : ''}small, ms`, 'large, ms', 'time ratio', 'memory ratio']);
+console.log(`| command | size | ${heads.join(' | ')} |\n|${'---|'.repeat(2 + heads.length)}`);
+for (const { row } of results.toSorted((one, other) => other.excess - one.excess)) console.log(row);

@@ -66,10 +66,6 @@ function measureCommands(programs) {
   for (const path of FAILING) measure(path, ['repair']);
   for (const path of ENDLESS) measure(path, ['run', 'check', 'share --as markdown']);
   for (const path of [`${WAITS}/lease-token`, 'tests/fixtures/brokers/quorum-nacks-uncounted']) measure(path, ['run']);
-  for (const length of [3, 30]) {
-    const orders = Array.from({ length }, (_, index) => `  at ${2 * index}s place(${index + 1})\n`);
-    measure(`${length} orders`, ['check --threads 1'], textOf(`${WAITS}/growth-base`).replace(/( {2}at .*\n)+/, orders.join('')));
-  }
 }
 
 /**
@@ -127,27 +123,34 @@ async function timeFrame(tab, action) {
 }
 
 /**
- * Drags the crash three times over the dots of all lanes, and drops it on another one each time. The times are medians.
- * @param {Tab} tab
+ * Drags the crash several times over the dots of all lanes, and drops it on another one each time. The times are medians.
+ * The pages take turns at each step, because the speed of a machine drifts by more than they differ.
+ * @param {Tab[]} tabs
  * @param {string} fragment
- * @returns {Promise<Times>}
+ * @returns {Promise<Times[]>}
  */
-async function timeDrags(tab, fragment) {
-  await tab.load(fragment);
-  await tab.started();
-  await tab.until(hasCount);
-  await tab.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const [steps, drops] = [[], []];
-  for (let round = 0; round < 3; round++) {
-    await sleep(2500);
-    const [handle] = await centres(tab, '.marker-handle');
-    const stops = (await centres(tab, '.cell')).filter(({ x, y }) => x > 0 && x < 1366 && y > 0 && y < 680).slice(0, 30);
-    stops.length -= round;
-    await mouse(tab, 'mousePressed', handle, 1);
-    for (const stop of stops) steps.push(await timeFrame(tab, () => mouse(tab, 'mouseMoved', stop, 1)));
-    drops.push(await timeFrame(tab, () => mouse(tab, 'mouseReleased', stops.at(-1), 0)));
+async function timeDrags(tabs, fragment) {
+  /** @type {{ tab: Tab, stops: { x: number, y: number }[], steps: number[], drops: number[] }[]} */
+  const pages = tabs.map((tab) => ({ tab, stops: [], steps: [], drops: [] }));
+  for (const { tab } of pages) {
+    await tab.load(fragment);
+    await tab.started();
+    await tab.until(hasCount);
+    await tab.send('Performance.enable', { timeDomain: 'threadTicks' });
   }
-  return { 'drag step': median(steps), drop: median(drops) };
+  for (let round = 0; round < 5; round++) {
+    await sleep(2500);
+    for (const page of pages) {
+      const visible = (await centres(page.tab, '.cell')).filter(({ x, y }) => x > 0 && x < 1366 && y > 0 && y < 680);
+      page.stops = visible.slice(0, Math.min(30, visible.length) - round % 2);
+      await mouse(page.tab, 'mousePressed', (await centres(page.tab, '.marker-handle'))[0], 1);
+    }
+    for (const index of pages[0].stops.keys()) {
+      for (const { tab, stops, steps } of pages) steps.push(await timeFrame(tab, () => mouse(tab, 'mouseMoved', stops[index] ?? stops[0], 1)));
+    }
+    for (const { tab, stops, drops } of pages) drops.push(await timeFrame(tab, () => mouse(tab, 'mouseReleased', stops.at(-1), 0)));
+  }
+  return pages.map(({ steps, drops }) => ({ 'drag step': median(steps), drop: median(drops) }));
 }
 
 /**
@@ -237,18 +240,22 @@ async function timeAnswers(tab, fragment) {
   return times;
 }
 
+/** @type {(program: string, input: string) => string} */
+const fragmentOf = (program, input) =>
+  new URL(execFileSync(program, ['link', '-', '--url', 'http://localhost/'], { input, encoding: 'utf8', stdio: 'pipe' })).hash;
+
 /**
  * @param {string[]} paths The program that makes the links, then the folders of the pages.
  * @param {string} input
  * @param {(tab: Tab, fragment: string) => Promise<Times>} time
  */
 async function inEachPage([program, ...folders], input, time) {
-  const link = execFileSync(program, ['link', '-', '--url', 'http://localhost/'], { input, encoding: 'utf8', stdio: 'pipe' });
+  const fragment = fragmentOf(program, input);
   /** @type {Times[]} */
   const results = [];
   for (const folder of folders) {
     await withChromium(folder, async (openTab) => {
-      results.push(await time(await openTab(1366, 680), new URL(link).hash));
+      results.push(await time(await openTab(1366, 680), fragment));
     });
   }
   return results;
@@ -270,12 +277,25 @@ async function measureAnswers(paths) {
   }
 }
 
+/**
+ * Opens a tab for each folder, all at the same time.
+ * @param {string[]} folders
+ * @param {(tabs: Tab[]) => Promise<void>} work
+ * @param {Tab[]} tabs
+ * @returns {Promise<void>}
+ */
+function withTabs([folder, ...rest], work, tabs = []) {
+  return folder ? withChromium(folder, async (openTab) => withTabs(rest, work, [...tabs, await openTab(1366, 680)])) : work(tabs);
+}
+
 /** @param {string[]} paths */
-async function measureDrags(paths) {
+async function measureDrags([program, ...folders]) {
   const stories = ['outbox/O1', 'outbox/O5', 'inbox/I1'].map((name) => `src/catalog/scenarios/${name}`);
-  for (const path of [...stories, 'tests/fixtures/size/rides']) print(path, await inEachPage(paths, textOf(path), timeDrags));
-  const saga = `${textOf('tests/fixtures/answers/refusal-repaired')}crash after Shop.commit.1 restart 5s\n`;
-  print('a built saga', await inEachPage(paths, saga, timeDrags));
+  const texts = [...stories, 'tests/fixtures/size/rides'].map((path) => [path, textOf(path)]);
+  texts.push(['a built saga', `${textOf('tests/fixtures/answers/refusal-repaired')}crash after Shop.commit.1 restart 5s\n`]);
+  await withTabs(folders, async (tabs) => {
+    for (const [name, text] of texts) print(name, await timeDrags(tabs, fragmentOf(program, text)));
+  });
 }
 
 const [part, ...paths] = process.argv.slice(2);
