@@ -42,7 +42,12 @@ impl SharedSweep<'_> {
         let job = |scenario: &Rc<Scenario>, part: &Part<'_>| {
             let options = CheckOptions::limited(&scenario.bare_faults(), events_max);
             let mut check = DesignCheck::part(scenario, options, CheckLimits::events(events_max), part.events.clone());
-            while !check.advance(SLICE) && part.spend(SLICE) {}
+            let (mut shown, mut is_over) = (0, false);
+            while !is_over {
+                is_over = check.advance(SLICE) || !part.spend(SLICE);
+                let tried = check.tally().singles;
+                workers.bar.inc((tried - std::mem::replace(&mut shown, tried)) as u64);
+            }
             let known = |(index, swept): (usize, &SweptPoint)| {
                 let verdict = swept.verdict.filter(|verdict| *verdict != Verdict::Unknown)?;
                 let breaches = check.partial_sweep().breaches.get(&swept.point);
@@ -60,6 +65,14 @@ impl SharedSweep<'_> {
             Some(_) => spans(self.points, 1),
             None => spans_of_sweep(self.points),
         };
+        // A part can take minutes, so the bar also counts crash points.
+        let points = self
+            .short
+            .as_ref()
+            .map_or(self.points.len(), |short| short.places.len());
+        workers
+            .bar
+            .update(|state| state.set_len(state.len().unwrap_or(0) + points as u64));
         let parts = workers.in_parts(self.text, spans, self.work_max, job);
         let unknown = TriedPoint {
             verdict: Verdict::Unknown,

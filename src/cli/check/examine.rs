@@ -38,6 +38,9 @@ const LANGUAGE: Language = Language::En;
 /// Findings of one run that get a cause. A crash early in a chain breaks every later promise for the same reason.
 const EXPLAINED_MAX: usize = 5;
 
+/// Events of all runs of a sweep from which it takes more than about ten seconds.
+const LONG_SWEEP_EVENTS: usize = 5_000_000;
+
 /// The problems that need a cause. To find one takes longer than the rest of the check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Explained {
@@ -325,6 +328,7 @@ impl<'a> Examination<'a> {
                 self.unfinished.push(doubts::CRASH_POINTS);
             } else if is_slow_to_sweep(&without) {
                 self.announce_failure(without.crash_points.len(), workers);
+                self.announce_long_sweep(&without, workers);
             }
             let sweep = SharedSweep {
                 text: &self.document.text,
@@ -368,6 +372,16 @@ impl<'a> Examination<'a> {
             worst.line, worst.message
         );
         workers.bar.suspend(|| print_note(&note));
+    }
+
+    fn announce_long_sweep(&self, without: &Trace, workers: &Workers) {
+        let (file, points, events) = (&self.document.file.name, without.crash_points.len(), without.cost());
+        if points.saturating_mul(events) > LONG_SWEEP_EVENTS {
+            let note = format!(
+                "{file}: {points} crash points, each with a run of {events} events. This can take minutes, and those past the limit of work end as unknown. A few inputs usually show the same faults: lower `times`."
+            );
+            workers.bar.suspend(|| print_note(&note));
+        }
     }
 
     /// Reports what cannot be modelled, which is why such a scenario may promise nothing.

@@ -431,3 +431,20 @@ fn a_finding_has_the_same_cause_if_only_its_first_problem_is_explained() {
         "{first_only}"
     );
 }
+
+#[test]
+fn a_long_sweep_is_announced_before_it_begins() {
+    use std::io::{BufRead, BufReader};
+    let mut command = crate::program::command();
+    let piped = command
+        .args(["check", "tests/fixtures/waits/many-items.crash"])
+        .stderr(std::process::Stdio::piped());
+    let mut child = piped.spawn().expect("the program");
+    let first = BufReader::new(child.stderr.take().expect("a pipe")).lines().next();
+    child.kill().and_then(|()| child.wait()).expect("its end");
+    let note = first.expect("a note").expect("text");
+    assert!(
+        note.contains(" crash points, each with a run of") && note.contains("lower `times`"),
+        "{note}"
+    );
+}
