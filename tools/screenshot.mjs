@@ -3,7 +3,7 @@
 // The folder gets the pictures of docs/first-ten-minutes.md, whose steps are followed on the page.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { withChromium } from './chromium.mjs';
-import { centres, click, drag, mouse, open, rest } from './gestures.mjs';
+import { click, drag, mouse, open, rest } from './gestures.mjs';
 
 const [folder, file, pictures] = process.argv.slice(2);
 if (!file) {
@@ -22,7 +22,7 @@ function drawnTexts() {
 /** @typedef {Parameters<typeof open>[0]} Tab */
 
 /**
- * Clicks the first visible button whose text or label begins with these words.
+ * Clicks the first visible button whose text or label begins with these words. It uses the mouse, because only then may the page copy.
  * @param {Tab} tab
  * @param {string} words
  */
@@ -30,9 +30,10 @@ async function pressButton(tab, words) {
   await tab.until((/** @type {string} */ start) => {
     const buttons = [...document.querySelectorAll('button')].filter((one) => one.offsetWidth > 0);
     const button = buttons.find((one) => (one.ariaLabel ?? one.innerText).trim().startsWith(start));
-    button?.click();
+    for (const one of document.querySelectorAll('button')) one.toggleAttribute('data-to-press', one === button);
     return Boolean(button);
   }, words);
+  await click(tab, '[data-to-press]');
   await rest(tab, 1000);
 }
 
@@ -50,6 +51,16 @@ async function expectWords(tab, ...quotations) {
 }
 
 /**
+ * @param {Tab} tab
+ * @param {string} name
+ * @param {{ x: number, y: number, width: number, height: number, scale: number }} clip
+ */
+async function save(tab, name, clip) {
+  writeFileSync(`${pictures}/${name}.png`, (await tab.send('Page.captureScreenshot', { clip })).data, 'base64');
+  console.log(`screenshot: ${pictures}/${name}.png`);
+}
+
+/**
  * Saves the page from the top of the result to the bottom of an element.
  * @param {Tab} tab
  * @param {string} name
@@ -64,12 +75,35 @@ async function savePart(tab, name, last) {
     const { x, width } = document.querySelector('main').getBoundingClientRect();
     return { x, y, width, height: document.querySelector(selector).getBoundingClientRect().bottom - y, scale: 1 };
   }, last);
-  writeFileSync(`${pictures}/${name}.png`, (await tab.send('Page.captureScreenshot', { clip })).data, 'base64');
-  console.log(`screenshot: ${pictures}/${name}.png`);
+  await save(tab, name, clip);
+}
+
+/**
+ * Saves one element.
+ * @param {Tab} tab
+ * @param {string} name
+ * @param {string} selector
+ */
+async function saveElement(tab, name, selector) {
+  const clip = await tab.run((/** @type {string} */ query) => {
+    const { x, y, width, height } = document.querySelector(query).getBoundingClientRect();
+    return { x, y, width, height, scale: 1 };
+  }, selector);
+  await save(tab, name, clip);
+}
+
+/**
+ * Clicks a button that the manual names.
+ * @param {Tab} tab
+ * @param {string} label
+ */
+async function pressNamed(tab, label) {
+  await expectWords(tab, label);
+  await pressButton(tab, label);
 }
 
 /** @param {Tab} tab */
-async function followFirstTenMinutes(tab) {
+async function readAndDrag(tab) {
   await open(tab, '?lang=en&theme=light');
   await expectWords(tab, 'Save, then publish', 'Lost', '1 order → 0 events', 'Replay', 'if it crashed here');
   await savePart(tab, 'lost', '.picture-place');
@@ -77,61 +111,39 @@ async function followFirstTenMinutes(tab) {
   await drag(tab, (cells) => [cells[2]]);
   await expectWords(tab, 'Healthy', 'But a crash does harm at 1 of 5 points');
   await savePart(tab, 'dragged', '.stage');
-
-  for (const button of ['Show a failure', 'Fix it', 'Apply']) await pressButton(tab, button);
-  await expectWords(tab, 'But a crash does harm at 1 of 8 points');
-  await pressButton(tab, 'Show a failure');
-  await expectWords(tab, 'Duplicate');
-  await savePart(tab, 'duplicate', '.picture-place');
-
-  await pressButton(tab, 'Fix it');
-  await expectWords(tab, 'receiver with an inbox');
-  await pressButton(tab, 'Apply');
-  await expectWords(tab, '1 order → 2 events → 1 effect', 'all 14 crash points hold', 'Try more faults');
-  await pressButton(tab, 'Share');
-  await expectWords(tab, 'Copy link', 'Copy for a comment', 'Picture', 'Embed');
-}
-
-/**
- * Drops the bolt on the box of a service.
- * @param {Tab} tab
- * @param {string} service
- */
-async function dropBoltOn(tab, service) {
-  const [bolt] = await centres(tab, '.marker-handle, .fault-spare');
-  const [box] = await centres(tab, `.picture-part[data-part='service:${service}'] > rect`);
-  await mouse(tab, 'mouseMoved', bolt, 0);
-  await mouse(tab, 'mousePressed', bolt, 1);
-  await mouse(tab, 'mouseMoved', box, 1);
-  await rest(tab);
-  await mouse(tab, 'mouseReleased', box, 0);
-  await rest(tab, 1000);
 }
 
 /** @param {Tab} tab */
-async function buildYourOwn(tab) {
-  await open(tab, '?lang=en&theme=light');
-  await click(tab, '.header-new');
-  await expectWords(tab, 'Build it by clicking');
-
-  const close = '.box-menu-head .tool';
-  const queue = '.picture-part[data-part^="queue:"] > rect';
-  const steps = ['.own-build .preset', '[data-add=event]', '[data-add=consumer]', close, queue, '[data-add=copy]', '[data-add=mail]', close];
-  for (const selector of steps) {
-    await tab.until((/** @type {string} */ query) => Boolean(document.querySelector(query)), selector);
-    await click(tab, selector);
+async function build(tab) {
+  const closeMenu = async () => {
+    await click(tab, '.box-menu-head .tool');
     await rest(tab, 1000);
-  }
+  };
+  await click(tab, '.header-new');
+  const labels = ['Build it by clicking', 'sends an event', 'a consumer', 'sends an event', 'read by Shop'];
+  for (const label of labels) await pressNamed(tab, label);
+  await closeMenu();
+  await click(tab, '.picture-part[data-part="service:Warehouse"] > rect');
+  await pressNamed(tab, 'can refuse');
+  await expectWords(tab, 'At risk', 'a crash does harm at 4 of 19 points', 'packed', 'cancelled');
+  await closeMenu();
 
-  for (const button of ['Show a failure', 'Fix it']) await pressButton(tab, button);
-  // The first offer would mend Warehouse, too.
-  await tab.until(() => document.querySelectorAll('.change-take').length > 1);
-  await expectWords(tab, 'Add an outbox');
-  await tab.run(() => /** @type {HTMLElement} */ (document.querySelectorAll('.change-take')[1]).click());
-  await rest(tab, 1000);
-  await dropBoltOn(tab, 'Warehouse');
-  await expectWords(tab, 'Duplicate');
+  await pressNamed(tab, 'Show a failure');
+  await expectWords(tab, 'Duplicate', '↩ Shop');
   await savePart(tab, 'built', '.picture-place');
+}
+
+/** @param {Tab} tab */
+async function repairAndShare(tab) {
+  await pressNamed(tab, 'Fix it');
+  await expectWords(tab, 'Add an outbox, add an inbox');
+  await pressNamed(tab, 'Apply');
+  await expectWords(tab, 'all 39 crash points hold');
+  await savePart(tab, 'repaired', '.picture-place');
+
+  for (const label of ['Share', 'Copy for a comment']) await pressNamed(tab, label);
+  await expectWords(tab, 'What to change');
+  await saveElement(tab, 'review', 'dialog[open]');
 }
 
 await withChromium(folder, async (openTab) => {
@@ -146,6 +158,6 @@ await withChromium(folder, async (openTab) => {
   writeFileSync(file, (await tab.send('Page.captureScreenshot')).data, 'base64');
   console.log(`screenshot: ${file}`);
   if (!pictures) return;
-  await followFirstTenMinutes(await openTab(1200, 720));
-  await buildYourOwn(await openTab(1200, 740));
+  const reader = await openTab(1200, 740);
+  for (const follow of [readAndDrag, build, repairAndShare]) await follow(reader);
 });
