@@ -57,9 +57,54 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
             secrets.push(secret);
         }
     }
+    secrets.extend(secrets_of_connections(text));
     secrets.sort_shared_by_key(|secret| secret.start);
     secrets.dedup_by(|later, earlier| later.start <= earlier.end);
     secrets
+}
+
+/// Finds the passwords of connections in the commands of psql and in comments: `postgresql://app:…@host`, `password=…`.
+fn secrets_of_connections(text: &str) -> Vec<Range<usize>> {
+    let (mut secrets, mut line_start) = (Vec::new(), 0);
+    for line in text.split_inclusive('\n') {
+        if line.trim_start().starts_with('\\') || line.trim_start().starts_with("--") {
+            let in_line = secrets_in_addresses(line).chain(secrets_in_settings(line));
+            let found = in_line.filter(|secret| !secret.is_empty());
+            secrets.extend(found.map(|secret| line_start + secret.start..line_start + secret.end));
+        }
+        line_start += line.len();
+    }
+    secrets
+}
+
+fn secrets_in_addresses(line: &str) -> impl Iterator<Item = Range<usize>> {
+    line.match_indices("://").filter_map(|(at, sign)| {
+        let start = at + sign.len();
+        let authority = line[start..]
+            .split(|sign: char| sign.is_whitespace() || sign == '/')
+            .next()?;
+        let (account, _) = authority.rsplit_once('@')?;
+        Some(start + account.find(':')? + 1..start + account.len())
+    })
+}
+
+/// Also those of `PGPASSWORD=…` and `\setenv PGPASSWORD …`.
+fn secrets_in_settings(line: &str) -> Vec<Range<usize>> {
+    let lower_case = line.to_ascii_lowercase();
+    let names = lower_case
+        .match_indices("password=")
+        .chain(lower_case.match_indices("setenv pgpassword "));
+    let secret = |(at, name): (usize, &str)| {
+        let start = at + name.len();
+        let length = line[start..].find(|sign: char| sign.is_whitespace() || "&'\"".contains(sign));
+        let plain = start..length.map_or(line.len(), |length| start + length);
+        if plain.is_empty() {
+            quoted_after(line, start)
+        } else {
+            Some(plain)
+        }
+    };
+    names.filter_map(secret).collect()
 }
 
 /// True for the rest of MySQL's `set password for …`.
@@ -203,6 +248,15 @@ mod tests {
                 "s3cret",
                 "'\ncreate role a password :'pw';\ncreate role b password :'pw';",
             ),
+            (
+                "database d\n  \\connect postgresql://app:",
+                "s3:c@ret",
+                "@db:5432/shop\n",
+            ),
+            ("\\c \"host=db password=", "s3cret", "\"\n"),
+            ("\\c \"host=db password='", "s3 cret", "' user=app\""),
+            ("\\setenv PGPASSWORD ", "s3cret", "\r\n"),
+            ("-- PGPASSWORD=", "s3cret", " pg_dump https://example.org:8080/a@b"),
             ("create role app password '", "never closed", "\nservice S"),
         ] {
             let text = format!("{before}{secret}{after}");
