@@ -121,3 +121,9 @@ fn a_transaction_around_a_loop_names_the_row_that_blocks_all() {
         "{said}"
     );
 }
+
+#[test]
+fn an_item_that_the_original_blocks_too_is_no_regression() {
+    let offer = &offers(&fixture("../offers/answer-and-refusal"))[0];
+    assert_eq!(regressions(offer), [""; 0]);
+}

@@ -193,10 +193,15 @@ impl SideBySide {
         let has_other_calls = parties.any(|(party, (_, usual))| calls(&after.world, party) != usual[1]);
         if after.is_struck() && (has_other_calls || !findings.is_empty()) {
             let before = ComparedEnd::of(&original, &faults);
+            let mut new = Vec::from_iter(findings.iter().filter(|own| is_new(own, &before.possible, &findings)));
+            if !new.is_empty() {
+                // Only a longer run shows that an item is blocked, in the original as well.
+                let certain = before.certain_findings(&original, &faults);
+                new.retain(|own| is_new(own, &certain, &findings));
+            }
 
-            let harms = self
-                .new_breaches(&before.possible, &findings)
-                .chain(self.changed_calls(&before, &after));
+            let breaches = new.into_iter().map(|finding| self.breach(finding));
+            let harms = breaches.chain(self.changed_calls(&before, &after));
             for harm in Vec::from_iter(harms.filter(|_| before.is_struck())) {
                 self.add(Regression {
                     situation: situation.clone(),
@@ -222,35 +227,22 @@ impl SideBySide {
         }
     }
 
-    /// The findings of the offer, unless the original has as many of that promise and kind, or as many that are at least as bad. Keys
-    /// are not compared: a rollback or a retry changes those that a sequence gives.
-    fn new_breaches(&self, before: &[Finding], after: &[Finding]) -> impl Iterator<Item = Harm> {
-        let is_new = move |own: &&Finding| {
-            [Ordering::is_eq, Ordering::is_le].into_iter().all(|fits| {
-                let counts = |other: &&Finding| {
-                    other.promise == own.promise && fits(severity(other.kind).cmp(&severity(own.kind)))
-                };
-                let [then, now] = [before, after].map(|all| all.iter().filter(counts).count());
-                now > then
-            })
+    fn breach(&self, finding: &Finding) -> Harm {
+        let is_allowed = match self.offered.promises[finding.promise].kind {
+            PromiseKind::Each {
+                count: EffectCount::AtLeastOne,
+                ..
+            } => finding.kind == FindingKind::Duplicate,
+            PromiseKind::Each {
+                count: EffectCount::AtMostOne,
+                ..
+            } => !matches!(finding.kind, FindingKind::Duplicate | FindingKind::Phantom),
+            _ => false,
         };
-        after.iter().filter(is_new).map(|own| {
-            let is_allowed = match self.offered.promises[own.promise].kind {
-                PromiseKind::Each {
-                    count: EffectCount::AtLeastOne,
-                    ..
-                } => own.kind == FindingKind::Duplicate,
-                PromiseKind::Each {
-                    count: EffectCount::AtMostOne,
-                    ..
-                } => !matches!(own.kind, FindingKind::Duplicate | FindingKind::Phantom),
-                _ => false,
-            };
-            Harm::Breach {
-                kind: own.kind,
-                is_allowed,
-            }
-        })
+        Harm::Breach {
+            kind: finding.kind,
+            is_allowed,
+        }
     }
 
     /// The parties that get more or fewer calls than without faults, and also more or fewer than in the original.
@@ -300,6 +292,18 @@ impl ComparedEnd {
     fn is_struck(&self) -> bool {
         self.world.strikes().all(|struck| struck)
     }
+}
+
+/// True for a finding of the offer, unless the original has as many of that promise and kind, or as many that are at least as bad.
+/// Keys are not compared: a rollback or a retry changes those that a sequence gives.
+fn is_new(finding: &Finding, before: &[Finding], after: &[Finding]) -> bool {
+    [Ordering::is_eq, Ordering::is_le].into_iter().all(|fits| {
+        let counts = |other: &&Finding| {
+            other.promise == finding.promise && fits(severity(other.kind).cmp(&severity(finding.kind)))
+        };
+        let [then, now] = [before, after].map(|all| all.iter().filter(counts).count());
+        now > then
+    })
 }
 
 /// The worst kind is the smallest. An item that is left over is equally bad wherever it waits.
