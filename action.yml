@@ -12,10 +12,10 @@ inputs:
     description: JSON report of an earlier check; what it contains is not reported again
     default: ""
   confirmed:
-    description: With true, a diagram whose guesses are not confirmed fails (recommended)
+    description: With true, a diagram whose guesses are not confirmed fails
     default: "false"
   annotated:
-    description: With true, only diagrams with `crashpoint:` comments are judged, and the others are counted (recommended)
+    description: With true, only diagrams with `crashpoint:` comments are judged, and the others are counted
     default: "false"
   strict:
     description: With true, a design that keeps its promises but has a doubt fails

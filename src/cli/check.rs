@@ -54,7 +54,7 @@ enum Format {
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:
-  crashpoint check designs docs --annotated --confirmed
+  crashpoint check designs docs
   crashpoint check . --format=json > known.json      Accept today's findings ...
   crashpoint check . --baseline=known.json           ... and report only new ones")]
 pub(super) struct CheckCommand {
@@ -67,10 +67,10 @@ pub(super) struct CheckCommand {
     /// JSON report of an earlier check; its findings are not reported again
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, allow_hyphen_values = true)]
     baseline: Option<PathBuf>,
-    /// Judge only the diagrams that have `crashpoint:` comments, and count the others (recommended)
+    /// Judge only the diagrams that have `crashpoint:` comments, and count the others
     #[arg(long)]
     annotated: bool,
-    /// Fail on every draft: a diagram with guesses that are not confirmed (recommended)
+    /// Fail on every draft: a diagram with guesses that are not confirmed
     #[arg(long)]
     confirmed: bool,
     /// A tool such as a hook has listed the files: treat their drafts like those in a folder
