@@ -21,7 +21,7 @@
 //! - **Advice for an error:** a foreign word with the same meaning goes into `src/language/editor/fixes/words.txt`, and something that is not
 //!   simulated into `unsupported.txt` beside it.
 
-mod ast;
+pub(crate) mod ast;
 mod compile;
 mod cursor;
 mod diagnostics;
@@ -52,6 +52,7 @@ pub use keywords::is_reserved;
 pub(crate) use lexer::{TokenKind, first_token};
 pub(crate) use lines::down_parts_of_script;
 pub use outline::{TextBlock, blocks};
+pub(crate) use parser::{Schema, identifier, session_setting};
 pub use passwords::without_passwords;
 pub(crate) use pasted::is_without_effect;
 

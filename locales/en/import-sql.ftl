@@ -9,7 +9,7 @@ sql-default = default left out, because Crashpoint cannot compute it; give the c
 sql-constraint = constraint left out, because Crashpoint cannot check it; rows that break it are accepted: { $subject }
 sql-as-text = stored as `text`, because Crashpoint does not have the type: { $subject }
 sql-renamed = renamed, because each table needs one word of its own as its name: { $subject }
-sql-counts-from-one = counts 1, 2, 3 here; to keep its start and step, paste its statement below `database`: { $subject }
+sql-next-number = its next number is left out; to keep it, write `select setval('SEQUENCE', NUMBER)` with the last one: { $subject }
 # Arguments: $limit, $subject
 sql-rows = rows left out; only the first { $limit } rows of `insert … values` are taken, if their table accepts them (it takes no dates): { $subject }
 sql-values-replaced = texts and numbers in the rows of { $subject } are replaced by harmless ones, unless you keep the values

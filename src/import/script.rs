@@ -5,7 +5,7 @@
 
 mod words;
 
-pub(super) use words::{SqlWord, SqlWordKind, SqlWords, identifier, items, printed, quoted_text, without_values};
+pub(super) use words::{SqlWord, SqlWordKind, SqlWords, items, printed, quoted_text, without_values};
 
 use crate::base::limits;
 use crate::language::{TokenKind, first_token};

@@ -14,6 +14,11 @@ const COMMENTS_MAX: usize = 60;
 /// A statement or a part of it that is left out has the reason as its error.
 pub(super) type Applied<T = ()> = Result<T, SqlNote>;
 
+/// Leaves out a statement or a part of it unless `holds`.
+pub(super) fn require(holds: bool, reason: SqlNote) -> Applied {
+    holds.then_some(()).ok_or(reason)
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SqlNote {
     /// A statement or a clause that is not simulated.
@@ -31,8 +36,8 @@ pub enum SqlNote {
     /// A type that the language does not have.
     AsText,
     Renamed,
-    /// A sequence that begins elsewhere, or is shared.
-    CountsFromOne,
+    /// A counter whose next value is computed, or is an option of its table.
+    NextNumber,
     Rows,
     ValuesReplaced,
     /// A quote or a comment without an end.
@@ -80,7 +85,7 @@ impl SqlNote {
             SqlNote::IgnoredDuplicates => texts::sql_ignored_duplicates,
             SqlNote::InBlock => texts::sql_in_block,
             SqlNote::Renamed => texts::sql_renamed,
-            SqlNote::CountsFromOne => texts::sql_counts_from_one,
+            SqlNote::NextNumber => texts::sql_next_number,
             SqlNote::Rows => return texts::sql_rows(language, &limits::SCRIPT_ROWS, &subject),
             SqlNote::ValuesReplaced => texts::sql_values_replaced,
             SqlNote::Unclosed => texts::sql_unclosed,

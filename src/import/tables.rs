@@ -1,27 +1,24 @@
 //! Turns a script into the database part of a scenario: the tables as they are after its last statement.
 //!
-//! `statements`, `alter` and `objects` apply each statement to a `schema`; `definition` reads columns and constraints, and `dialect`
-//! translates those of other databases. `write` and `rows` keep what the language accepts.
+//! `statements`, `entries` and `rows` hand the script to the language's reader of schemas, and `dialect` translates the words of
+//! other databases for it. `write` keeps what the language accepts.
 //!
 //! A key, a default or a statement that is left out or changed must get a note.
 
-mod alter;
-mod definition;
 mod dialect;
-mod objects;
+mod entries;
 mod rows;
-mod schema;
 mod stand_ins;
 mod statements;
 mod write;
 
 use super::Import;
 use super::script::{SqlWordKind, SqlWords, Statements, is_routine};
-use super::sql_notes::SqlNote;
+use super::sql_notes::{SqlNote, SqlNotes};
 use crate::language;
 use crate::language::without_passwords;
 use crate::model::program::settings::SkippedDownPart;
-use schema::Schema;
+use statements::Translation;
 
 /// Translates the lines below a `database`: a script, and tables in the words of the language.
 pub(crate) fn translated_tables(lines: &str) -> String {
@@ -42,10 +39,10 @@ pub(crate) fn translated_tables(lines: &str) -> String {
 /// Texts and numbers in rows are replaced by harmless ones unless `keeps_values`.
 pub fn tables(script: &str, keeps_values: bool) -> Import {
     let (script, down_parts) = without_down_parts(&without_passwords(script));
-    let (text, schema) = written(&script, &down_parts, keeps_values);
+    let (text, notes) = written(&script, &down_parts, keeps_values);
     Import {
-        guesses: schema.notes.guesses(),
-        stores_something: !schema.notes.has(SqlNote::NoTable),
+        guesses: notes.guesses(),
+        stores_something: !notes.has(SqlNote::NoTable),
         ..Import::plain(text)
     }
 }
@@ -60,20 +57,31 @@ fn without_down_parts(script: &str) -> (String, Vec<SkippedDownPart>) {
     (lines.join("\n"), parts)
 }
 
-fn written(script: &str, down_parts: &[SkippedDownPart], keeps_values: bool) -> (String, Schema) {
-    let mut schema = Schema::default();
-    for statement in Statements::of(script) {
-        if !schema.apply(&statement) {
-            break;
-        }
+fn written(script: &str, down_parts: &[SkippedDownPart], keeps_values: bool) -> (String, SqlNotes) {
+    let mut translation = Translation::of(script, None);
+    // Only the whole script tells which values belong to the design.
+    if !keeps_values && !translation.values.is_empty() {
+        translation = Translation::of(script, Some(translation.stand_ins_for_rows()));
     }
-    let mut text = schema.write();
-    schema.write_rows(&mut text, keeps_values);
+    let Translation {
+        mut schema, mut notes, ..
+    } = translation;
+    for error in schema.disabled_foreign_keys() {
+        notes.add(error.line, SqlNote::NotSimulated, "disable trigger all");
+    }
+    for table in schema.drop_empty_tables() {
+        notes.add(
+            table.span.line,
+            SqlNote::NotSimulated,
+            &format!("create table {} ()", table.text),
+        );
+    }
+    let mut text = write::scenario(&schema, &mut notes);
     // These come last, so that many of them crowd out no other note.
     for part in down_parts {
-        schema.notes.add_down_part(part.first_line, part.last_line);
+        notes.add_down_part(part.first_line, part.last_line);
     }
-    let mut comments = schema.notes.comments();
+    let mut comments = notes.comments();
     if let Some(product) = dialect::product(script) {
         // Results read this comment, and name the rules that differ.
         comments.insert_str(0, &format!("-- Translated from {product}.\n"));
@@ -81,7 +89,7 @@ fn written(script: &str, down_parts: &[SkippedDownPart], keeps_values: bool) -> 
     if !comments.is_empty() {
         text = format!("{text}\n{comments}");
     }
-    (text, schema)
+    (text, notes)
 }
 
 /// True if a statement of the text makes or changes a table, or makes a function.

@@ -2,16 +2,20 @@
 //!
 //! This file has the whole text, and the names and expressions that all its parts use.
 
+mod migrations;
 mod parties;
 mod promises;
 mod services;
 mod sql;
+mod tables;
 
 pub use crate::model::expression::TypeDetail;
+pub use migrations::*;
 pub use parties::*;
 pub use promises::*;
 pub use services::*;
 pub use sql::*;
+pub use tables::*;
 
 use super::diagnostics::Span;
 use crate::base::value::{Millis, Name, Value};
@@ -31,6 +35,11 @@ impl Ident {
             text: Name::from(text),
             span,
         }
+    }
+
+    /// Capitals do not matter in the names of SQL.
+    pub fn is(&self, name: &str) -> bool {
+        self.text.eq_ignore_ascii_case(name)
     }
 }
 
@@ -85,6 +94,8 @@ pub struct Expression {
     pub levels: u32,
     /// Shared, because `between`, `is true` and others repeat their operand: nested copies would grow exponentially.
     pub node: Rc<ExpressionKind>,
+    /// Its text on one line, if it is a default, a condition of a table or an inserted value. A migration rewrites these.
+    pub written: Option<Rc<str>>,
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -85,6 +85,9 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
         settings: Rc::new(settings),
     };
     // The code of a text with errors has gaps, and never runs.
+    if diagnostics.is_empty() {
+        diagnostics.extend(tables::ordered_cached_numbers(file, &program));
+    }
     if diagnostics.is_empty() && poll_waits_for_time(&program) {
         let settings = Rc::make_mut(&mut program.settings);
         if program.until.is_some() {

@@ -8,7 +8,8 @@ mod names;
 
 use super::diagnostics::{Diagnostic, Expected, Problem, Span, TokenClass};
 use super::keywords;
-use super::lexer::{Token, TokenKind};
+use super::lexer::{Token, TokenKind, one_line};
+use std::rc::Rc;
 
 /// Parsed syntax, or a syntax error.
 pub type Parsed<T> = Result<T, Box<Diagnostic>>;
@@ -167,6 +168,13 @@ impl<'t> Cursor<'t> {
             }
         }
         true
+    }
+
+    /// Returns what `read` has parsed, with its text.
+    pub fn with_text<T>(&mut self, read: impl FnOnce(&mut Self) -> Parsed<T>) -> Parsed<(T, Rc<str>)> {
+        let start = self.at;
+        let parsed = read(self)?;
+        Ok((parsed, one_line(&self.tokens[start..self.at]).into()))
     }
 
     pub fn at_symbol(&self, symbol: &str) -> bool {

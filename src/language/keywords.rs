@@ -5,7 +5,7 @@ use crate::base::sorting::SharedSort;
 use std::sync::LazyLock;
 
 /// Words of SQL in the grammar that are ordinary names everywhere else.
-const CONTEXTUAL: [&str; 9] = [
+const CONTEXTUAL: [&str; 10] = [
     "action",
     "add",
     "column",
@@ -13,6 +13,7 @@ const CONTEXTUAL: [&str; 9] = [
     "notify",
     "ordinality",
     "recursive",
+    "rename",
     "union",
     "unlogged",
 ];

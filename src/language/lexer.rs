@@ -113,6 +113,19 @@ pub fn tokens(line: &str, number: u32) -> Vec<Token<'_>> {
     tokens
 }
 
+/// The text of these tokens, with one space wherever they do not touch.
+pub fn one_line(tokens: &[Token<'_>]) -> String {
+    let mut line = String::new();
+    for (at, token) in tokens.iter().enumerate() {
+        let touches = |before: &Token<'_>| before.span.line == token.span.line && before.end() == token.start;
+        if !tokens[..at].last().is_none_or(touches) {
+            line.push(' ');
+        }
+        line.push_str(token.text);
+    }
+    line
+}
+
 /// Kind and length of the first token of a script, in which a text in quotes can span lines.
 pub(crate) fn first_token(script: &str) -> (TokenKind, usize) {
     token(script, script.chars().next().unwrap_or(' '))

@@ -6,6 +6,7 @@ mod batch;
 mod declaration;
 mod expression;
 mod promise;
+mod schema;
 mod service;
 mod settings;
 mod sql;
@@ -16,7 +17,9 @@ mod unread;
 mod unsupported;
 mod uuids;
 
+pub(crate) use schema::Schema;
 pub(crate) use sql::session_setting;
+pub(crate) use sql_names::identifier;
 
 use super::ast::{File, Ident, SelectSyntax};
 use super::cursor::{Cursor, Parsed};

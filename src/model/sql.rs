@@ -63,6 +63,8 @@ pub struct Column {
 pub struct Sequence {
     pub first: i64,
     pub step: i64,
+    /// `generated always`: a statement may give the column no other value.
+    pub is_always: bool,
     /// The table and the position of an earlier column that draws from the same sequence.
     pub shared_with: Option<(u16, usize)>,
 }
@@ -71,6 +73,7 @@ impl Sequence {
     pub const FROM_ONE: Sequence = Sequence {
         first: 1,
         step: 1,
+        is_always: false,
         shared_with: None,
     };
 }

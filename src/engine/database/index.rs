@@ -5,7 +5,7 @@
 use super::SessionId;
 use super::tree::Tree;
 use crate::base::value::{Row, Value};
-use crate::model::expression::{Expr, Function, Scope, SqlType, TypeDetail, evaluate, is_true};
+use crate::model::expression::{Expr, Failure, Function, Scope, SqlType, TypeDetail, evaluate, is_true};
 use crate::model::sql::{TableSchema, Unique};
 use std::rc::Rc;
 
@@ -43,6 +43,25 @@ pub(super) enum KeyConflict {
     Uncommitted(SessionId),
 }
 
+/// For each of these columns, the function that gives its equal values one spelling.
+pub(super) fn spellings(table: &TableSchema, columns: &[u16]) -> Vec<Option<Function>> {
+    let spelling = |column: &u16| match table.columns.get(usize::from(*column))?.detail {
+        TypeDetail::CaseFree => Some(Function::Lower),
+        TypeDetail::Json { is_binary: true } => Some(Function::NormalJson),
+        _ => None,
+    };
+    columns.iter().map(spelling).collect()
+}
+
+pub(super) fn spell_alike(values: &mut [Value], spellings: &[Option<Function>]) -> Result<(), Failure> {
+    for (value, spelling) in values.iter_mut().zip(spellings) {
+        if let Some(function) = spelling {
+            *value = evaluate(&function.call(vec![Expr::Literal(value.clone())]), &NoRow)?;
+        }
+    }
+    Ok(())
+}
+
 impl Index {
     pub(super) fn new(unique: &Unique, table: &TableSchema) -> Index {
         let kind = |column: &u16| {
@@ -51,14 +70,9 @@ impl Index {
                 .get(usize::from(*column))
                 .map(|found| (*column, found.kind))
         };
-        let spelling = |column: &u16| match table.columns.get(usize::from(*column))?.detail {
-            TypeDetail::CaseFree => Some(Function::Lower),
-            TypeDetail::Json { is_binary: true } => Some(Function::NormalJson),
-            _ => None,
-        };
         Index {
             columns: unique.columns.iter().filter_map(kind).collect(),
-            spellings: unique.columns.iter().map(spelling).collect(),
+            spellings: spellings(table, &unique.columns).into(),
             primary: unique.primary,
             filter: unique.filter.clone().map(Rc::new),
             holders: Tree::new(),
@@ -82,11 +96,7 @@ impl Index {
         if values.contains(&Value::Null) {
             return None;
         }
-        for (value, spelling) in values.iter_mut().zip(&*self.spellings) {
-            if let Some(function) = spelling {
-                *value = evaluate(&function.call(vec![Expr::Literal(value.clone())]), &NoRow).ok()?;
-            }
-        }
+        spell_alike(&mut values, &self.spellings).ok()?;
         match values.len() {
             1 => values.pop(),
             _ => Some(Value::List(Rc::new(values))),

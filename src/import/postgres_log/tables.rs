@@ -2,7 +2,8 @@
 
 use super::logged::{KeyedChange, LoggedProgram, LoggedStatement, inserts};
 use super::relay::LoggedRelay;
-use crate::import::script::{SqlWordKind, SqlWords, identifier};
+use crate::import::script::{SqlWordKind, SqlWords};
+use crate::language::identifier;
 
 /// Returns the lines below the database of a text, with defaults and earlier rows for its tables.
 pub(super) fn completed(text: &str, programs: &[LoggedProgram]) -> String {

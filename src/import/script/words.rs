@@ -1,7 +1,7 @@
 //! The words of an SQL statement: a cursor for reading them, and their text in a scenario.
 
 use crate::import::sql_notes::{Applied, SHOWN_MAX, SqlNote};
-use crate::language;
+use crate::language::identifier;
 use std::borrow::Cow;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -175,21 +175,6 @@ pub(in crate::import) fn without_values(words: &[SqlWord]) -> String {
     printed(&words[..end]) + rest
 }
 
-/// A name, in quotes only if it needs them.
-pub(in crate::import) fn identifier(name: &str) -> String {
-    const CLAUSES: [&str; 7] = ["case", "check", "constraint", "exclude", "foreign", "primary", "unique"];
-    let is_word =
-        name.starts_with(|c: char| !c.is_ascii_digit()) && name.chars().all(|c| c.is_alphanumeric() || c == '_');
-    match is_word && !language::is_reserved(name) && !CLAUSES.iter().any(|clause| name.eq_ignore_ascii_case(clause)) {
-        true => name.to_owned(),
-        false => format!("\"{}\"", on_one_line(name).replace('"', "\"\"")),
-    }
-}
-
 pub(in crate::import) fn quoted_text(text: &str) -> String {
-    format!("'{}'", on_one_line(text).replace('\'', "''"))
-}
-
-fn on_one_line(text: &str) -> String {
-    text.replace(char::is_control, " ")
+    format!("'{}'", text.replace(char::is_control, " ").replace('\'', "''"))
 }

@@ -105,6 +105,8 @@ pub struct InsertSyntax {
     pub alias: Option<Ident>,
     /// `None`: all columns of the table.
     pub columns: Option<Vec<Ident>>,
+    /// `overriding system value`.
+    pub overrides: bool,
     pub rows: Vec<(Span, Vec<Expression>)>,
     pub select: Option<SelectSyntax>,
     pub on_conflict: Option<ConflictSyntax>,

@@ -35,12 +35,12 @@ impl DeclaredTypes {
         let mut columns = Vec::new();
         let mut add = |relation, table: &TableSyntax| {
             let all = table.columns.iter().enumerate();
-            let detailed = all.filter(|(_, column)| column.detail != TypeDetail::Plain);
+            let detailed = all.filter(|(_, column)| column.of_type.detail != TypeDetail::Plain);
             columns.extend(detailed.map(|(position, column)| DeclaredColumn {
                 relation,
                 position,
                 name: column.name.text.clone(),
-                detail: column.detail,
+                detail: column.of_type.detail,
             }));
         };
         for (database, syntax) in (0..=u16::MAX).zip(&file.databases) {

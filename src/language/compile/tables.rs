@@ -6,10 +6,11 @@ use super::expression::{Compiler, InSql, Names, RowScope, ScopeSource};
 use super::sql;
 use super::symbols::{Symbols, check_twice, number, unknown};
 use crate::base::value::Name;
-use crate::language::ast::{self, CheckRule, EnumSyntax, Expression, File, Ident};
-use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
+use crate::language::ast::{self, CheckRule, EnumSyntax, Expression, File, Ident, Identity};
+use crate::language::diagnostics::{Diagnostic, Mistake, NameKind, Problem};
 use crate::model::expression::Expr;
-use crate::model::program::{Outside, Relation};
+use crate::model::program::value_flow::{Holder, line_ordering_by};
+use crate::model::program::{Outside, Program, Relation};
 use crate::model::sql::{
     Check, Column, DatabaseSchema, Default as ColumnDefault, EnumType, Sequence, TableSchema, Unique,
 };
@@ -64,21 +65,6 @@ fn database(
         .map(|(index, one)| table(relation(index), one, &database.enums, symbols, diagnostics))
         .collect();
     set_sequences(database, &mut tables);
-    for index in &database.indexes {
-        let found = tables
-            .iter()
-            .position(|table| table.name.eq_ignore_ascii_case(&index.table.name.text));
-        match (found, &index.unique) {
-            (Some(table), Some(unique)) => {
-                add_unique(unique, relation(table), &mut tables[table], symbols, diagnostics)
-            }
-            (Some(_), None) => {}
-            (None, _) => {
-                let known = names.iter().map(|name| name.text.clone()).collect();
-                diagnostics.push(unknown(NameKind::Table, &index.table.name, known));
-            }
-        }
-    }
     for (index, table) in database.tables.iter().enumerate() {
         for key in &table.foreign_keys {
             match foreign_key(key, index, &tables) {
@@ -101,15 +87,35 @@ fn set_sequences(database: &ast::DatabaseSyntax, tables: &mut [TableSchema]) {
     let mut first_users = BTreeMap::new();
     for (table, (syntax, schema)) in (0..).zip(database.tables.iter().zip(tables)) {
         for (position, column) in syntax.columns.iter().enumerate().filter(|(_, column)| column.serial) {
-            let (name, numbering) = database.sequence_of(syntax, column);
+            let (name, numbering) = column.sequence_among(&database.sequences);
             let first_user = *first_users.entry(name).or_insert((table, position));
             schema.columns[position].sequence = Sequence {
                 first: numbering.next(),
                 step: numbering.step,
+                is_always: column.identity == Some(Identity::Always),
                 shared_with: (first_user != (table, position)).then_some(first_user),
             };
         }
     }
+}
+
+/// A sequence counts upwards here. With a `cache` a real one does not, so no step may rely on its order.
+pub fn ordered_cached_numbers(file: &File, program: &Program) -> Option<Diagnostic> {
+    for (database, syntax) in (0..).zip(&file.databases) {
+        for (table, declared) in (0..).zip(&syntax.tables) {
+            for (position, column) in (0..).zip(&declared.columns) {
+                let holder = Holder::Column(Relation::Table { database, table }, position);
+                if let Some(cache) = column.sequence_among(&syntax.sequences).1.cache
+                    && let Some(line) = line_ordering_by(program, holder)
+                {
+                    let column = format!("{}.{}", declared.name.text, column.name.text);
+                    let problem = Problem::Mistake(Mistake::CachedOrder { column, line });
+                    return Some(Diagnostic::new(cache.place, problem));
+                }
+            }
+        }
+    }
+    None
 }
 
 /// A condition on the rows of a table.
@@ -143,10 +149,10 @@ fn row_condition(
 
 /// The message of PostgreSQL for a violated `check`.
 fn violation(rule: &CheckRule, table: &Name) -> Name {
-    if let CheckRule::Type(_, message) = rule {
-        return Name::from(message.as_str());
-    }
-    let name = rule.name_in(table).unwrap_or_default();
+    let name = match rule {
+        CheckRule::Type(_, message) => return Name::from(message.as_str()),
+        CheckRule::Check(name) => name.as_ref().map_or("", |name| &name.text),
+    };
     Name::from(format!(
         "new row for relation \"{table}\" violates check constraint \"{name}\""
     ))
@@ -178,15 +184,15 @@ fn table(
                 let mut compiler = Compiler::new(symbols, Names::Constant, diagnostics);
                 compiler.is_default = true;
                 compiler.refuses_selects = Some(Problem::SelectHere);
-                ColumnDefault::Expr(compiler.stored(value, &column.name.text, column.kind))
+                ColumnDefault::Expr(compiler.stored(value, &column.name.text, column.of_type.kind))
             }
         };
         schema.columns.push(Column {
             name: column.name.text.clone(),
             line: column.name.span.line,
-            kind: column.kind,
-            detail: column.detail,
-            stored_form: symbols.declared.stored_form(column.detail),
+            kind: column.of_type.kind,
+            detail: column.of_type.detail,
+            stored_form: symbols.declared.stored_form(column.of_type.detail),
             not_null: column.not_null,
             enum_type: enum_type(column, enums),
             default,
@@ -206,7 +212,7 @@ fn table(
 
 /// The enum type of a column; `None` for one that is not created, whose values are any texts.
 fn enum_type(column: &ast::ColumnSyntax, enums: &[EnumSyntax]) -> Option<Rc<EnumType>> {
-    let name = column.enum_type.as_ref()?;
+    let name = column.of_type.enum_type.as_ref()?;
     let mut enums = enums.iter();
     let found = enums.find(|known| known.name.text.eq_ignore_ascii_case(&name.text))?;
     Some(Rc::new(EnumType {

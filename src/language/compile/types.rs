@@ -1,7 +1,7 @@
 //! Static types of expressions.
 
 use crate::base::value::{Name, Value};
-use crate::model::expression::SqlType;
+use crate::model::expression::{Function, SqlType};
 use crate::model::sql::EnumType;
 use std::rc::Rc;
 
@@ -135,6 +135,15 @@ impl Type {
     pub fn enum_order(&self) -> Option<&Rc<EnumType>> {
         match self {
             Type::Enum(kind) | Type::Label(kind) => Some(kind),
+            _ => None,
+        }
+    }
+
+    /// The function that gives its equal values one spelling, if they can have several.
+    pub fn spelling(&self) -> Option<Function> {
+        match self {
+            Type::Json => Some(Function::NormalJson),
+            Type::CaseFree => Some(Function::Lower),
             _ => None,
         }
     }

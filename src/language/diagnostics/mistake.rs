@@ -121,6 +121,15 @@ pub enum Mistake {
     SessionSetting(&'static str),
     /// `drop table` below the table, which no later statement makes again.
     DropsTable(String),
+    /// An `alter` that renames or drops something in a way that is not simulated.
+    OtherAlter,
+    /// A value for this identity column.
+    GeneratedAlways(String),
+    /// `cache` in the sequence of a column, and the line that orders by its values.
+    CachedOrder {
+        column: String,
+        line: u32,
+    },
     /// `order by 3` in a select with two items.
     NoItemAt {
         clause: &'static str,
@@ -135,6 +144,9 @@ impl Mistake {
             Instead { found, wanted } => texts::mistake_instead(language, found, wanted),
             NoItemAt { clause, position } => texts::mistake_no_item_at(language, clause, position),
             SessionSetting(setting) => texts::mistake_session_setting(language, setting),
+            OtherAlter => texts::mistake_other_alter(language).to_owned(),
+            GeneratedAlways(column) => texts::mistake_generated_always(language, column),
+            CachedOrder { column, line } => texts::mistake_cached_order(language, column, line),
             DropsTable(table) => texts::mistake_drops_table(language, table),
             LeaveOut(found) => texts::mistake_leave_out(language, found),
             MissingBefore { missing, before } => texts::mistake_missing_before(language, before, missing),

@@ -62,6 +62,8 @@ fn follow_branch(command: &[&str], index: usize, branches: &mut Vec<Branch>) {
         ("elif" | "else", Some(branch @ Branch::Taken)) => *branch = Branch::Over,
         ("elif", Some(branch @ Branch::Skipped)) => *branch = by_condition,
         ("else", Some(branch @ Branch::Skipped)) => *branch = Branch::Taken,
+        // It is an error if statements follow: psql skips them, unless they come from a further file.
+        ("q" | "quit", None | Some(Branch::Taken)) => branches.insert(0, Branch::Unknown(index)),
         ("endif", _) => drop(branches.pop()),
         _ => {}
     }

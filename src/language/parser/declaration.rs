@@ -1,19 +1,19 @@
 //! Parser for the scenario header, databases, brokers and outside parties.
 
+use super::schema::Schema;
 use super::sql_names::qualified;
 use super::{Parser, once, settings, sql, twice};
 use crate::base::limits;
 use crate::base::value::Name;
 use crate::language::ast::{
-    BrokerSyntax, DatabaseSyntax, File, Ident, InsertSyntax, OutsideSyntax, PromiseSyntax, QueueSyntax, ScenarioHeader,
-    TopicSyntax, TriggerKindSyntax,
+    BrokerSyntax, DatabaseSyntax, File, Ident, OutsideSyntax, PromiseSyntax, QueueSyntax, ScenarioHeader, TopicSyntax,
+    TriggerKindSyntax,
 };
 use crate::language::cursor::{Cursor, Parsed};
-use crate::language::diagnostics::{Diagnostic, Problem, TokenClass};
+use crate::language::diagnostics::{Diagnostic, Mistake, Problem, TokenClass};
 use crate::language::lexer::Token;
 use crate::language::lines::SourceLine;
 use crate::model::program::{Dedupe, Exhausted, QueueRules, StaleHandle, Unroutable};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl Parser {
@@ -42,63 +42,14 @@ impl Parser {
     pub(super) fn database(&mut self, cursor: &mut Cursor<'_>, line: &SourceLine<'_>) -> Parsed<DatabaseSyntax> {
         let name = cursor.name()?;
         cursor.finish()?;
-        #[expect(clippy::large_enum_variant, reason = "a syntax tree is read once and dropped")]
-        enum DeclarationEntry {
-            Created(sql::Created),
-            Insert(InsertSyntax),
-            Migration(sql::Migration),
-            WithoutEffect,
-        }
-        let entries = self.declarations(&line.children, |cursor| {
-            while sql::skip_statement(cursor) {
-                if cursor.at_end() {
-                    return Ok(DeclarationEntry::WithoutEffect);
-                }
+        let statements = self.declarations(&line.children, sql::script_line);
+        let (database, errors) = Schema::of_script(name, statements.into_iter().flatten().collect());
+        for error in errors {
+            if let Problem::Mistake(Mistake::DropsTable(table)) = &error.problem {
+                self.unread.add_name(table);
             }
-            if cursor.eat("table") {
-                cursor.set_sql(true);
-                let name = cursor.name()?;
-                let table = sql::table(cursor, name)?;
-                sql::semicolon(cursor);
-                Ok(DeclarationEntry::Created(sql::Created::Table(table)))
-            } else if sql::is_at_migration(cursor) {
-                sql::migration(cursor).map(DeclarationEntry::Migration)
-            } else if cursor.eat("create") {
-                sql::create(cursor).map(DeclarationEntry::Created)
-            } else if cursor.eat("insert into") {
-                let insert = sql::insert(cursor)?;
-                sql::semicolon(cursor);
-                Ok(DeclarationEntry::Insert(insert))
-            } else {
-                Err(cursor.failure())
-            }
-        });
-        let mut database = DatabaseSyntax {
-            name,
-            tables: Vec::new(),
-            indexes: Vec::new(),
-            enums: Vec::new(),
-            initial: Vec::new(),
-            sequences: BTreeMap::new(),
-        };
-        // A table can stand below the statements that change it.
-        let (tables, others): (Vec<_>, Vec<_>) = entries
-            .into_iter()
-            .partition(|entry| matches!(entry, DeclarationEntry::Created(sql::Created::Table(_))));
-        for entry in tables.into_iter().chain(others) {
-            match entry {
-                DeclarationEntry::Created(sql::Created::Table(table)) => database.tables.push(table),
-                DeclarationEntry::Migration(migration) => {
-                    if let Err(error) = migration.apply(&mut database)
-                        && self.unread.leaves_sure(&error.problem)
-                    {
-                        self.diagnostics.push(*error);
-                    }
-                }
-                DeclarationEntry::Created(sql::Created::Index(index)) => index.add_to(&mut database.indexes),
-                DeclarationEntry::Created(sql::Created::Enum(found)) => database.enums.push(found),
-                DeclarationEntry::Insert(insert) => database.initial.push(insert),
-                DeclarationEntry::WithoutEffect => {}
+            if self.unread.leaves_sure(&error.problem) {
+                self.diagnostics.push(error);
             }
         }
         Ok(database)

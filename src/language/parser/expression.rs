@@ -7,7 +7,7 @@ mod types;
 
 pub use order::order_keys;
 pub use primary::text_or_variable;
-pub use types::{TypeName, type_name};
+pub use types::type_name;
 
 use super::{at_select, sub_select};
 use crate::base::value::Value;
@@ -29,6 +29,15 @@ pub fn expression(cursor: &mut Cursor<'_>) -> Parsed<Expression> {
     }
     cursor.leave();
     Ok(left)
+}
+
+/// An expression that keeps its text.
+pub fn written_expression(cursor: &mut Cursor<'_>) -> Parsed<Expression> {
+    let (value, text) = cursor.with_text(expression)?;
+    Ok(Expression {
+        written: Some(text),
+        ..value
+    })
 }
 
 fn conjunction(cursor: &mut Cursor<'_>) -> Parsed<Expression> {
@@ -297,5 +306,6 @@ pub fn node(cursor: &Cursor<'_>, start: Span, levels: u32, node: ExpressionKind)
         span: start.to(cursor.last_span()),
         levels,
         node: Rc::new(node),
+        written: None,
     })
 }

@@ -1,10 +1,11 @@
 //! Parser for SQL statements, a subset of PostgreSQL's.
 
 mod change;
-mod earlier_rows;
 mod foreign_key;
 mod from;
+mod index;
 mod migration;
+mod script;
 mod select;
 mod sequence;
 mod table;
@@ -18,11 +19,11 @@ use crate::language::cursor::{Cursor, Parsed};
 use crate::language::lexer::{Token, TokenKind};
 use crate::model::sql::Isolation;
 
-pub use change::insert;
-pub(crate) use migration::session_setting;
-pub use migration::{Migration, is_at_migration, migration};
+use change::insert;
+pub use script::script_line;
+pub(crate) use script::session_setting;
 pub use select::select;
-pub use table::{Created, create, skip_statement, table};
+pub use table::{limit_of, table};
 
 /// An SQL statement with an optional semicolon; `None` if the next word does not start one.
 pub fn statement(cursor: &mut Cursor<'_>) -> Parsed<Option<SqlSyntax>> {

@@ -95,3 +95,14 @@ pub(super) fn at_reply_timeout(cursor: &Cursor<'_>) -> bool {
     let is_time = |token: &Token<'_>| token.is_word("forever") || matches!(token.kind, TokenKind::Time(_));
     cursor.at_word("within") && cursor.peek_second().is_some_and(is_time)
 }
+
+/// A name as a text writes it: in quotes only if it needs them.
+pub(crate) fn identifier(name: &str) -> String {
+    const CONSTRAINTS: [&str; 7] = ["case", "check", "constraint", "exclude", "foreign", "primary", "unique"];
+    let is_word =
+        name.starts_with(|c: char| !c.is_ascii_digit()) && name.chars().all(|c| c.is_alphanumeric() || c == '_');
+    match is_word && !keywords::is_reserved(name) && !CONSTRAINTS.iter().any(|word| name.eq_ignore_ascii_case(word)) {
+        true => name.to_owned(),
+        false => format!("\"{}\"", name.replace(char::is_control, " ").replace('"', "\"\"")),
+    }
+}

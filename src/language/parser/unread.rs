@@ -1,6 +1,6 @@
 //! The declarations that have a syntax error. Their names are missing, so only some errors of the compiler are sure.
 
-use crate::language::diagnostics::{NameKind, Problem};
+use crate::language::diagnostics::{Mistake, NameKind, Problem};
 use crate::language::lexer::Token;
 use crate::language::lines::SourceLine;
 use std::collections::BTreeSet;
@@ -29,6 +29,10 @@ impl Unread {
         }
     }
 
+    pub fn add_name(&mut self, name: &str) {
+        self.words.insert(name.to_lowercase());
+    }
+
     pub fn is_empty(&self) -> bool {
         self.words.is_empty() && !self.is_all
     }
@@ -38,6 +42,7 @@ impl Unread {
         use Problem::{BadLiteral, Colon, FreshInSql, NoColon, NotInSql, Unknown, ValueCount};
         match problem {
             _ if self.is_empty() || self.is_all => !self.is_all,
+            Problem::Mistake(Mistake::DropsTable(_)) => true,
             Unknown {
                 thing: NameKind::Field | NameKind::Relation | NameKind::Constraint,
                 ..

@@ -4,8 +4,8 @@ use super::words::{has, has_pair, is_at, name_position};
 use crate::language::lexer::{Token, TokenKind};
 use std::ops::Range;
 
-/// Words that make a key of a column.
-pub(super) const KEYS: &str = "primary unique references exclude";
+/// Words that make a key of a column, or give it a name under which a step can read it.
+pub(super) const KEYS: &str = "primary unique references exclude rename";
 
 /// First words of the entries that define no column.
 const NO_COLUMN: &str =

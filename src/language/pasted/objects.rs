@@ -1,7 +1,6 @@
 //! Judges the functions, triggers, views and other objects of a script. One that matters gets an error with advice.
 
 use super::Refusals;
-use super::clauses::KEYS;
 use super::tables::Tables;
 use super::triggers::{Trigger, WRITING};
 use super::usage::Usage;
@@ -68,7 +67,11 @@ impl<'a, 't> Judge<'a, 't> {
             ObjectKind::Routine => unused_unless(self.is_needed(&object_name(object)?)),
             ObjectKind::Trigger => self.trigger_omission(&Trigger::read(tokens, "on")?, tables),
             ObjectKind::Rule => unused_unless(!self.firing_changes(&Trigger::read(tokens, "to")?, tables)?.is_empty()),
-            ObjectKind::Policy => unused_unless(self.usage.has_table(names_behind(tokens, "on").first()?)),
+            ObjectKind::Policy => {
+                let table = names_behind(tokens, "on").into_iter().next()?;
+                let is_renamed = tables.get(&table).is_some_and(|own| own.has_other_name && own.matters);
+                unused_unless(is_renamed || self.usage.has_table(&table))
+            }
             ObjectKind::View => unused_unless(self.usage.has_table(&object_name(object)?)),
             // Only a collation that is not deterministic changes which texts are equal.
             ObjectKind::Type if tokens[object.keyword].is_word("collation") && !has(tokens, "deterministic") => {
@@ -122,7 +125,7 @@ impl<'a, 't> Judge<'a, 't> {
         };
         let table = tables.get(&trigger.table)?;
         let matters = |column: &String| {
-            let is_constrained = table.constrains(column, KEYS) || table.constrains(column, "check");
+            let is_constrained = table.needs(column) || table.constrains(column, "check");
             let is_required = changes.contains("insert") && table.requires(column);
             is_constrained || is_required || self.usage.reads(&trigger.table, column)
         };
@@ -193,7 +196,7 @@ pub(super) fn type_omission(kind: &str, tables: &Tables<'_>, usage: &Usage) -> O
     for (name, table) in tables.that_matter() {
         for column in table.columns_with(kind) {
             let has_rows = !table.changes.is_empty();
-            if usage.reads(name, column) || has_rows && table.constrains(column, KEYS) {
+            if usage.reads(name, column) || has_rows && table.needs(column) {
                 return None;
             }
             if has_rows {

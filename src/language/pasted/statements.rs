@@ -1,13 +1,13 @@
 //! Answers an error in a statement of a script: leaves out its table, the statement or one clause, or lets the error stand.
 
-use super::clauses::{KEYS, check_around, column_position, entries, is_computed, text_column, true_check};
+use super::clauses::{check_around, column_position, entries, is_computed, text_column, true_check};
 use super::objects::{calls_writing_routine, object_name, type_omission};
 use super::tables::{Table, Tables, declaration_keyword, is_index};
 use super::usage::Usage;
 use super::without_effect::is_without_effect;
 use super::words::{has, has_pair, head, is_at, is_one_statement, left_out, name, name_at};
 use crate::base::sorting::SharedSort;
-use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
+use crate::language::diagnostics::{Diagnostic, Mistake, NameKind, Problem};
 use crate::language::lexer::{Token, TokenKind};
 use crate::language::lines::{ObjectKind, ScriptObject, SourceLine};
 use crate::language::parser::session_setting;
@@ -20,12 +20,7 @@ const OTHER_OBJECTS: &str = "aggregate cast collation conversion database event 
     policy procedure publication role routine rule server statistics tablespace text trigger user view";
 
 /// Pairs of words in an `alter table` that changes no result. Row security spares the owner, and each policy is judged by itself.
-const TABLE_SETTINGS: [(&str, &str); 4] = [
-    ("cluster", "on"),
-    ("validate", "constraint"),
-    ("set", "tablespace without access compression"),
-    ("enable disable", "row"),
-];
+const TABLE_SETTINGS: [(&str, &str); 2] = [("set", "without access"), ("enable disable", "row")];
 
 /// Errors of one statement that are answered in one round. Each answer reads the whole statement.
 const ANSWERS_MAX: usize = 8;
@@ -205,7 +200,7 @@ impl<'t> Script<'_, 't> {
         let definition = entry.start + column_position(&tokens[entry.clone()])?..entry.end;
         let column = name(&tokens[definition.start])?;
         let is_checked = is_computed(&tokens[definition.clone()]) && table.constrains(&column, "check");
-        let matters = is_checked || table.constrains(&column, KEYS) || self.usage.reads(table_name, &column);
+        let matters = is_checked || table.needs(&column) || self.usage.reads(table_name, &column);
         (!matters && position > definition.start).then_some(definition)
     }
 }
@@ -219,7 +214,7 @@ fn only_restricts_rows(tokens: &[Token<'_>]) -> bool {
     is_index(tokens) || is_at(tokens, 0, "alter") && changes.into_iter().all(|entry| restricts(&tokens[entry]))
 }
 
-/// True for an error that PostgreSQL has too, so that no real schema causes it.
+/// True for an error that PostgreSQL has too, so that no real schema causes it, and for one that a step causes.
 fn is_slip(problem: &Problem) -> bool {
     match problem {
         Problem::Unknown {
@@ -233,6 +228,7 @@ fn is_slip(problem: &Problem) -> bool {
         }
         Problem::Twice { thing, .. } => *thing != NameKind::Table,
         Problem::Indentation | Problem::Tab | Problem::ValueCount { .. } => true,
+        Problem::Mistake(Mistake::CachedOrder { .. }) => true,
         _ => problem.is_limit(),
     }
 }

@@ -1,6 +1,6 @@
 //! The tables of one script, and whether a run can depend on them.
 
-use super::clauses::{column_position, entries};
+use super::clauses::{KEYS, column_position, entries};
 use super::usage::{CHANGES, Usage};
 use super::words::{has, has_pair, is_at, is_one_statement, mentions, name, name_at, names_behind};
 use crate::language::lexer::Token;
@@ -23,6 +23,8 @@ pub(super) struct Table<'t> {
     /// A `create table` makes it. A table in the words of the language is typed, and its errors are slips.
     pub is_pasted: bool,
     is_declared: bool,
+    /// It is renamed, or copied by `like`. So steps can read its columns under the name of another table.
+    pub has_other_name: bool,
     /// A step or a promise names it, or a table that matters needs it.
     pub matters: bool,
     /// Those of [`CHANGES`] that can happen to its rows.
@@ -33,7 +35,7 @@ pub(super) struct Table<'t> {
     columns_by_word: BTreeMap<String, Vec<String>>,
     /// The tables that its statements refer to.
     needed: BTreeSet<String>,
-    /// The tables whose rows it has: as their partition, or under its former name.
+    /// The tables whose rows it has: as their partition, under its former name, or as the model of their `like`.
     wholes: BTreeSet<String>,
 }
 
@@ -99,8 +101,20 @@ impl<'t> Tables<'t> {
                 .extend(name(&tokens[at - 1]).map(|index| (index, subject.clone())));
         }
         if let Some(renamed) = behind("rename", "to") {
-            self.tables.entry(renamed.clone()).or_default();
-            self.tables.entry(subject.clone()).or_default().wholes.insert(renamed);
+            let table = self.tables.entry(renamed.clone()).or_default();
+            (table.is_declared, table.is_pasted) = (true, true);
+            self.give_other_name(subject.clone(), renamed);
+        }
+        let likes = entries(tokens)
+            .into_iter()
+            .filter(|entry| is_at(tokens, entry.start, "like"));
+        for model in likes.filter_map(|entry| name_at(tokens, entry.start + 1)) {
+            self.tables
+                .entry(subject.clone())
+                .or_default()
+                .needed
+                .insert(model.clone());
+            self.give_other_name(model, subject.clone());
         }
 
         let table = self.tables.entry(subject).or_default();
@@ -124,6 +138,12 @@ impl<'t> Tables<'t> {
             (table.is_declared, table.is_pasted) = (true, keyword > 0);
             self.first.get_or_insert((tokens[0].span.line, table.is_pasted));
         }
+    }
+
+    fn give_other_name(&mut self, table: String, other: String) {
+        let table = self.tables.entry(table).or_default();
+        table.has_other_name = true;
+        table.wholes.insert(other);
     }
 
     /// Passes use and changes on from each table that matters, as far as they reach.
@@ -211,6 +231,11 @@ impl<'t> Table<'t> {
         self.entries
             .iter()
             .any(|entry| mentions(entry, column) && has(entry, words))
+    }
+
+    /// True if a run can depend on a column although no step names it.
+    pub fn needs(&self, column: &str) -> bool {
+        self.has_other_name || self.constrains(column, KEYS)
     }
 
     /// True if an insert fails unless it gives the column a value.

@@ -1,6 +1,6 @@
 //! Reads the names in a statement that may have errors. All names are in lower case, and without their schema.
 
-use crate::language::lexer::{Token, TokenKind};
+use crate::language::lexer::{Token, TokenKind, one_line};
 use crate::language::lines::is_among;
 use crate::model::program::settings::{LeftOutPart, Omission};
 
@@ -88,17 +88,9 @@ pub(super) fn is_one_statement(tokens: &[Token<'_>]) -> bool {
 
 /// The record of a part that these tokens name.
 pub(super) fn left_out(tokens: &[Token<'_>], reason: Omission) -> LeftOutPart {
-    let mut code = String::new();
-    for (at, token) in tokens.iter().enumerate() {
-        let touches = |before: &Token<'_>| before.span.line == token.span.line && before.end() == token.start;
-        if !tokens[..at].last().is_none_or(touches) {
-            code.push(' ');
-        }
-        code.push_str(token.text);
-    }
     LeftOutPart {
         line: tokens.first().map_or(0, |first| first.span.line),
-        code,
+        code: one_line(tokens),
         reason,
     }
 }

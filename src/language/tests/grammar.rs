@@ -39,6 +39,8 @@ fn the_parser_uses_every_keyword() {
         include_str!("../parser/sql/foreign_key.rs"),
         include_str!("../parser/sql/from.rs"),
         include_str!("../parser/sql/migration.rs"),
+        include_str!("../parser/sql/script.rs"),
+        include_str!("../parser/sql/index.rs"),
         include_str!("../parser/expression/types.rs"),
         include_str!("../parser/statement.rs"),
         include_str!("../parser/statement/requests.rs"),

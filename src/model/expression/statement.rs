@@ -1,6 +1,6 @@
 //! Statements of SQL. They and expressions contain each other, so both are one tree; `sql` exports this part.
 
-use super::{Expr, SqlType};
+use super::{Expr, Function, SqlType};
 use crate::base::value::Name;
 use std::rc::Rc;
 
@@ -116,6 +116,8 @@ pub struct Union {
     pub selects: Vec<Rc<Select>>,
     /// `union all` keeps equal rows.
     pub all: bool,
+    /// For each column, the function that gives its equal values one spelling.
+    pub spellings: Vec<Option<Function>>,
     /// The last select reads the [`RowSource::WorkingTable`]. It is repeated until it finds no row.
     pub recursive: bool,
 }

@@ -15,7 +15,7 @@ pub(crate) use clock::poll_waits_for_time;
 pub(crate) use item_ids::ItemIds;
 pub(crate) use mask_rules::MaskRules;
 pub(crate) use origins::{Assignments, Link, Origins};
-pub(crate) use uuid_order::ordered_uuids;
+pub(crate) use uuid_order::{line_ordering_by, ordered_uuids};
 pub(crate) use work_ids::{WorkIds, is_message_id};
 
 use super::{Program, Relation, Request, Service};

@@ -136,7 +136,7 @@ fn a_part_that_nothing_depends_on_is_a_note() {
         "create rule r as on delete to orders\ndo instead nothing;",
         "create index on orders (id) where state ~ 'a';",
         "create unique index on audit (abs(id));",
-        "create type mood as enum ('a');\nalter type mood add value 'b';",
+        "create type mood as enum ('a');\nalter type mood rename value 'a' to 'b';",
         "do $$ begin create role app; exception when duplicate_object then null; end $$;",
         "comment on table orders is 'one;\ninsert into orders values (1)';",
         "alter table orders enable row level security;",
@@ -144,7 +144,7 @@ fn a_part_that_nothing_depends_on_is_a_note() {
         "create text search configuration plain (copy = simple);",
         "\t\ncreate role app;",
         "revoke all on orders from public;",
-        "alter table orders cluster on orders_pkey;",
+        "alter table orders set without cluster;",
         &trigger("after delete", "insert into audit values (old.id); return old"),
     ] {
         assert_eq!(outcome(script), Outcome::Note, "{script}");

@@ -2,6 +2,7 @@
 
 use super::SnapshotReader;
 use crate::base::value::{Row, Value};
+use crate::engine::database::index::spell_alike;
 use crate::model::expression::{Failure, Scope};
 use crate::model::sql::Union;
 use std::collections::BTreeSet;
@@ -41,7 +42,13 @@ impl SnapshotReader<'_> {
         self.working_table.replace(around);
         if !union.all {
             self.meter.spend(DISTINCT_STEPS * found.len() as u64)?;
-            found.retain(|row| rounds.seen.insert(row.values().to_vec()));
+            for row in std::mem::take(&mut found) {
+                let mut key = row.values().to_vec();
+                spell_alike(&mut key, &union.spellings)?;
+                if rounds.seen.insert(key) {
+                    found.push(row);
+                }
+            }
         }
         rounds.last = Some(found.clone());
         // A later round of a recursive union sees no rows, so it would find none.

@@ -4,10 +4,11 @@
 
 use super::{Executor, Interruption, LockPurpose, LockedRow};
 use crate::base::value::{Row, Value};
+use crate::engine::database::index::{spell_alike, spellings};
 use crate::engine::database::meter::SCAN_STEPS;
 use crate::engine::database::read::RowQuery;
 use crate::engine::database::snapshot::serialization_failure;
-use crate::model::expression::{ErrorClass, Expr, Failure, Operator};
+use crate::model::expression::{ErrorClass, Expr, Failure, Function, Operator};
 use crate::model::sql::{ForeignKey, LockStrength, LockWait, ReferentialAction, RowLock};
 
 #[derive(Clone, Debug, PartialEq, Hash)]
@@ -64,16 +65,25 @@ impl Executor<'_> {
         unique.map_or_else(Vec::new, |unique| unique.columns.clone())
     }
 
+    fn spellings(&self, key: &ForeignKey) -> Result<Vec<Option<Function>>, Failure> {
+        Ok(spellings(
+            self.table_schema(key.parent.table)?,
+            &self.parent_columns(key),
+        ))
+    }
+
     /// Locks the parent row with these values. Returns false if the row is missing.
     fn lock_parent(&mut self, key: &ForeignKey, values: &[Value]) -> Result<bool, Interruption> {
         let binary = |operator, left, right| Expr::Binary(operator, Box::new(left), Box::new(right));
-        let columns = self.parent_columns(key).into_iter().zip(values);
-        let equal = columns.map(|(column, value)| {
-            binary(
-                Operator::Equal,
-                Expr::Column { depth: 0, column },
-                Expr::Literal(value.clone()),
-            )
+        let spellings = self.spellings(key)?;
+        let columns = self.parent_columns(key).into_iter().zip(values).zip(&spellings);
+        let equal = columns.map(|((column, value), spelling)| {
+            let spelled = |side| match spelling {
+                Some(function) => function.call(vec![side]),
+                None => side,
+            };
+            let (stored, wanted) = (Expr::Column { depth: 0, column }, Expr::Literal(value.clone()));
+            binary(Operator::Equal, spelled(stored), spelled(wanted))
         });
         let filter = equal.reduce(|one, other| binary(Operator::And, one, other));
         let query = RowQuery::unordered(key.parent.table, None, filter.as_ref());
@@ -164,10 +174,10 @@ impl Executor<'_> {
     /// The newest rows that refer to a key, also those that the transaction's snapshot does not show.
     fn children(&self, child_table: u16, key: &ForeignKey, old: &[Value]) -> Result<Vec<u64>, Failure> {
         let mut found = Vec::new();
-        let table = self.database.table(child_table);
+        let (table, spellings) = (self.database.table(child_table), self.spellings(key)?);
         for (identity, row) in table.into_iter().flat_map(|table| table.rows(Some(self.session))) {
             self.reader.meter.read_row()?;
-            if values(row, &key.columns) == old {
+            if refers_to(row, key, old, &spellings)? {
                 found.push(identity);
             }
         }
@@ -184,10 +194,17 @@ impl Executor<'_> {
         purpose: LockPurpose,
     ) -> Result<Option<Row>, Interruption> {
         Ok(match self.lock_row(child_table, identity, purpose)? {
-            LockedRow::Locked(row) if values(&row, &key.columns) == old => Some(row),
+            LockedRow::Locked(row) if refers_to(&row, key, old, &self.spellings(key)?)? => Some(row),
             _ => None,
         })
     }
+}
+
+fn refers_to(child: &Row, key: &ForeignKey, parent: &[Value], spellings: &[Option<Function>]) -> Result<bool, Failure> {
+    let (mut own, mut parent) = (values(child, &key.columns), parent.to_vec());
+    spell_alike(&mut own, spellings)?;
+    spell_alike(&mut parent, spellings)?;
+    Ok(own == parent)
 }
 
 fn values(row: &Row, columns: &[u16]) -> Vec<Value> {

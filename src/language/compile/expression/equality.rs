@@ -20,10 +20,9 @@ pub fn normalise_all(value: &mut Typed, others: &mut [Typed]) {
 
 /// A value in one spelling for all that are equal to it.
 pub fn comparable(value: Typed) -> Expr {
-    match value.kind {
-        Type::Json => Function::NormalJson.call(vec![value.expr]),
-        Type::CaseFree => Function::Lower.call(vec![value.expr]),
-        _ => value.expr,
+    match value.kind.spelling() {
+        Some(function) => function.call(vec![value.expr]),
+        None => value.expr,
     }
 }
 

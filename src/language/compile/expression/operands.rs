@@ -36,10 +36,17 @@ fn is_narrow(operand: &Typed) -> bool {
     operand.kind == Type::Int && !has_variable
 }
 
-/// Of `a + b + c`, only the whole is checked for an overflow: a cast around each part would double the nesting.
+/// The parts of `a + b + c + …` that are checked for an overflow by themselves. A cast around each part doubles the nesting.
+const CHECKED_PARTS_MAX: u32 = 8;
+
+/// Removes the check of the first parts of a long chain. The whole is checked.
 fn within_chain(first: Expr, written: &Expression, operator: Operator) -> Expr {
     match (first, &*written.node) {
-        (Expr::Cast(part, SqlType::Int), ExpressionKind::Binary(inner, ..)) if *inner == operator => *part,
+        (Expr::Cast(part, SqlType::Int), ExpressionKind::Binary(inner, ..))
+            if *inner == operator && written.levels > CHECKED_PARTS_MAX =>
+        {
+            *part
+        }
         (other, _) => other,
     }
 }

@@ -6,7 +6,7 @@ use super::super::types::Type;
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::language::ast::{self, Expression, ExpressionKind, Ident};
-use crate::language::diagnostics::{NameKind, Problem, Span};
+use crate::language::diagnostics::{Mistake, NameKind, Problem, Span};
 use crate::model::expression::{Expr, SqlType};
 use crate::model::sql::{ConflictUpdate, Delete, Insert, OnConflict, Statement, Update};
 use std::rc::Rc;
@@ -40,6 +40,17 @@ impl Compiler<'_> {
             self.adapt(&mut stored, &type_of(&column), value.span);
         }
         stored.expr
+    }
+
+    /// Reports a value for a column that is `generated always`. True if it is one.
+    fn refuses_value(&mut self, database: u16, table: u16, column: Option<u16>, span: Span) -> bool {
+        let column = column.and_then(|column| self.schema(database, table)?.columns.get(usize::from(column)));
+        let Some(column) = column.filter(|column| column.sequence.is_always) else {
+            return false;
+        };
+        let mistake = Mistake::GeneratedAlways(column.name.to_string());
+        self.report(span, Problem::Mistake(mistake));
+        true
     }
 
     pub(in crate::language::compile) fn insert(
@@ -79,6 +90,7 @@ impl Compiler<'_> {
             let pairs = columns.iter().zip(values);
             let value = |(column, value): (&Option<u16>, &Expression)| match &*value.node {
                 ExpressionKind::Default => Expr::Default,
+                _ if !insert.overrides && self.refuses_value(database, table, *column, value.span) => Expr::Default,
                 _ => self.column_value(database, table, *column, value),
             };
             rows.push(pairs.map(value).collect());
@@ -93,7 +105,9 @@ impl Compiler<'_> {
             }
             wanted = wanted.min(shape.len());
             for (column, (_, kind)) in columns.iter().zip(shape.iter()) {
-                self.check_column_type(database, table, *column, kind, inner.span);
+                if insert.overrides || !self.refuses_value(database, table, *column, inner.span) {
+                    self.check_column_type(database, table, *column, kind, inner.span);
+                }
             }
             select = Some(Rc::new(compiled));
         }
@@ -212,6 +226,7 @@ impl Compiler<'_> {
         let columns = self.columns(database, table, &idents);
         let mut compiled = Vec::new();
         for (column, (_, value)) in columns.iter().zip(set) {
+            self.refuses_value(database, table, *column, value.span);
             let value = self.column_value(database, table, *column, value);
             compiled.extend(column.map(|column| (column, value)));
         }

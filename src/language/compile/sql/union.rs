@@ -41,6 +41,7 @@ impl Compiler<'_> {
         let union = Union {
             selects,
             all: union.all,
+            spellings: Vec::from_iter(shape.iter().map(|(_, kind)| kind.spelling())),
             recursive,
         };
         Some((RowSource::Union(Rc::new(union)), shape))

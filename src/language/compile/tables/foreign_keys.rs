@@ -70,7 +70,7 @@ pub(super) fn foreign_key(
         on_update: key.on_update,
     };
     Ok(ForeignKey {
-        name: key.name.clone(),
+        name: key.name_in(&child.name).into(),
         columns: ordered,
         parent,
     })

@@ -17,6 +17,7 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     let rules = [
         comment,
         psql_condition,
+        psql_quit,
         compound_assignment,
         field_assignment,
         operator,
@@ -40,6 +41,18 @@ fn psql_condition(context: &ErrorContext<'_, '_>) -> Option<Correction> {
     let mistake = Mistake::NoSqlFor {
         construct: format!("\\{} :VARIABLE", command.text),
         wanted: format!("\\{} true", command.text),
+    };
+    (context.found()?.text == "\\").then(|| Correction::known(mistake, []))
+}
+
+/// A `\q` of psql is in the text only if statements follow it.
+fn psql_quit(context: &ErrorContext<'_, '_>) -> Option<Correction> {
+    let command = context
+        .ahead(1)
+        .filter(|word| word.is_word("q") || word.is_word("quit"))?;
+    let mistake = Mistake::NoSqlFor {
+        construct: format!("\\{}", command.text),
+        wanted: "\\if false … \\endif".to_owned(),
     };
     (context.found()?.text == "\\").then(|| Correction::known(mistake, []))
 }

@@ -54,11 +54,7 @@ fn unsupported(context: &ErrorContext<'_, '_>, construct: &str) -> Option<Correc
             .iter()
             .any(|token| is_one_of(token, "column rename drop"))
     {
-        let (construct, wanted) = (
-            "alter table … column".to_owned(),
-            "table NAME (…, COLUMN TYPE)".to_owned(),
-        );
-        return Some(Correction::known(Mistake::NoSqlFor { construct, wanted }, []));
+        return Some(Correction::known(Mistake::OtherAlter, []));
     }
     let is_statement = among(
         &key,

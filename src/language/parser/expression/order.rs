@@ -32,5 +32,6 @@ fn is_null(key: &Expression) -> Expression {
         span: key.span,
         levels: key.levels + 1,
         node: Rc::new(ExpressionKind::IsNull(key.clone(), false)),
+        written: None,
     }
 }

@@ -7,7 +7,7 @@ use crate::language::ast::{
 };
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::{Diagnostic, Problem, TokenClass};
-use crate::language::parser::expression::{arguments, expression};
+use crate::language::parser::expression::{arguments, expression, written_expression};
 use crate::language::parser::sql_names::{alias, columns, qualified};
 use crate::language::parser::unsupported::{refuse, refused};
 
@@ -18,6 +18,7 @@ pub fn insert(cursor: &mut Cursor<'_>) -> Parsed<InsertSyntax> {
         table: qualified(cursor)?,
         alias: None,
         columns: None,
+        overrides: false,
         rows: Vec::new(),
         select: None,
         on_conflict: None,
@@ -27,11 +28,15 @@ pub fn insert(cursor: &mut Cursor<'_>) -> Parsed<InsertSyntax> {
         insert.alias = Some(cursor.name()?);
     }
     let selects = |cursor: &Cursor<'_>| cursor.peek_second().is_some_and(|token| token.is_word("select"));
-    let has_columns = !cursor.at_word("values") && !cursor.at_word("select") && !selects(cursor);
+    let has_columns = !["values", "select", "overriding"]
+        .iter()
+        .any(|word| cursor.at_word(word))
+        && !selects(cursor);
     if has_columns {
         cursor.require_symbol("(")?;
         insert.columns = Some(columns(cursor)?);
     }
+    insert.overrides = cursor.sql_words("overriding system value");
     if cursor.at_word("overriding") {
         return Err(refused(cursor, "overriding"));
     }
@@ -45,7 +50,7 @@ pub fn insert(cursor: &mut Cursor<'_>) -> Parsed<InsertSyntax> {
         loop {
             let start = cursor.span();
             cursor.require_symbol("(")?;
-            let values = arguments(cursor)?;
+            let values = row(cursor)?;
             insert.rows.push((start.to(cursor.last_span()), values));
             if !cursor.symbol(",") {
                 break;
@@ -56,6 +61,19 @@ pub fn insert(cursor: &mut Cursor<'_>) -> Parsed<InsertSyntax> {
     insert.returning = returning(cursor)?;
     cursor.set_sql(before);
     Ok(insert)
+}
+
+/// The values of a row, up to the closing parenthesis.
+fn row(cursor: &mut Cursor<'_>) -> Parsed<Vec<Expression>> {
+    if cursor.symbol(")") {
+        return Ok(Vec::new());
+    }
+    let mut values = vec![written_expression(cursor)?];
+    while cursor.symbol(",") {
+        values.push(written_expression(cursor)?);
+    }
+    cursor.require_symbol(")")?;
+    Ok(values)
 }
 
 fn on_conflict(cursor: &mut Cursor<'_>) -> Parsed<Option<ConflictSyntax>> {

@@ -1,6 +1,6 @@
 //! `references`.
 
-use crate::language::ast::{ForeignKeySyntax, Ident, TableSyntax, constraint_name};
+use crate::language::ast::{ForeignKeySyntax, Ident, TableSyntax};
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::parser::sql_names::{columns, qualified};
 use crate::language::parser::unsupported::refused;
@@ -14,10 +14,7 @@ pub(super) fn references(
     own: Vec<Ident>,
 ) -> Parsed<()> {
     let mut key = ForeignKeySyntax {
-        name: name.map_or_else(
-            || constraint_name(&table.name.text, &own, "fkey").into(),
-            |name| name.text,
-        ),
+        name,
         columns: own,
         parent: qualified(cursor)?,
         parent_columns: Vec::new(),

@@ -1,118 +1,42 @@
-//! Tables, their types and constraints, and indexes.
+//! The columns and constraints of a table.
 
 use super::foreign_key::references;
-use super::select::filter;
-use super::semicolon;
-use super::sequence::{self, SequenceOptions};
+use super::sequence;
 use crate::language::ast::{
-    CheckRule, CheckSyntax, ColumnSyntax, EnumSyntax, Expression, ExpressionKind, Ident, IndexSyntax, Numbering,
-    TableSyntax, TableUnique, TypeDetail, constraint_name as constraint_name_of,
+    CheckRule, CheckSyntax, ColumnSyntax, ColumnType, Copied, Expression, ExpressionKind, Ident, Identity,
+    SequenceOptions, TableChange, TableSyntax, TableUnique, TypeDetail,
 };
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::{COMPUTED_COLUMN, TokenClass};
-use crate::language::lexer::{Token, TokenKind};
-use crate::language::parser::expression::{TypeName, expression, type_name};
+use crate::language::lexer::{Token, TokenKind, tokens};
+use crate::language::parser::expression::{type_name, written_expression};
 use crate::language::parser::once;
 use crate::language::parser::sql_names::{columns, qualified};
 use crate::language::parser::unsupported::refused;
 use crate::model::expression::SqlType;
 
-/// A `create` statement.
-pub enum Created {
-    Table(TableSyntax),
-    Index(NewIndex),
-    Enum(EnumSyntax),
-}
-
-/// After `create`.
-pub fn create(cursor: &mut Cursor<'_>) -> Parsed<Created> {
-    let before = cursor.set_sql(true);
-    let created = if cursor.eat("table") {
-        Created::Table(created_table(cursor, false)?)
-    } else if cursor.sql_words("unlogged table") {
-        Created::Table(created_table(cursor, true)?)
-    } else if cursor.eat("unique index") {
-        Created::Index(index(cursor, true)?)
-    } else if cursor.eat("index") {
-        Created::Index(index(cursor, false)?)
-    } else if cursor.eat("type") {
-        let name = qualified(cursor)?.name;
-        cursor.require("as enum")?;
-        cursor.require_symbol("(")?;
-        let mut labels = vec![cursor.text()?];
-        while cursor.symbol(",") {
-            labels.push(cursor.text()?);
-        }
-        cursor.require_symbol(")")?;
-        Created::Enum(EnumSyntax { name, labels })
-    } else {
-        return Err(cursor.failure());
-    };
-    semicolon(cursor);
-    cursor.set_sql(before);
-    Ok(created)
-}
-
-fn created_table(cursor: &mut Cursor<'_>, is_unlogged: bool) -> Parsed<TableSyntax> {
-    cursor.sql_eat("if not exists");
-    let name = qualified(cursor)?.name;
-    Ok(TableSyntax {
-        is_unlogged,
-        ..table(cursor, name)?
-    })
-}
-
-/// Statements of a migration that change no result.
-const WITHOUT_EFFECT: [&str; 11] = [
-    "analyze",
-    "create database",
-    "drop extension",
-    "set",
-    "drop function",
-    "drop trigger",
-    "drop type if exists",
-    "create schema",
-    "create extension",
-    "comment on",
-    "grant",
-];
-
-/// Consumes a statement that changes no result, if one comes next.
-pub fn skip_statement(cursor: &mut Cursor<'_>) -> bool {
-    let before = cursor.set_sql(true);
-    let is_word = cursor.peek().is_some_and(|token| token.kind == TokenKind::Word);
-    let found = is_word && (declares_partition(cursor) || WITHOUT_EFFECT.iter().any(|words| cursor.sql_words(words)));
-    if found {
-        cursor.skip_rest();
-        cursor.sql_symbol(";");
-    }
-    cursor.set_sql(before);
-    found
-}
-
-/// True for `create table … partition of` and `alter table … attach partition`. The rows stay in the whole table.
-fn declares_partition(cursor: &Cursor<'_>) -> bool {
-    let head = Vec::from_iter(
-        (0..)
-            .map_while(|distance| cursor.peek_at(distance))
-            .take_while(|token| !token.is_symbol("(")),
-    );
-    let has = |first, second| {
-        head.windows(2)
-            .any(|two| two[0].is_word(first) && two[1].is_word(second))
-    };
-    has("partition", "of") || has("attach", "partition")
-}
-
-/// Columns and constraints in parentheses.
+/// The columns and constraints of an outside party, in parentheses.
 pub fn table(cursor: &mut Cursor<'_>, name: Ident) -> Parsed<TableSyntax> {
     let before = cursor.set_sql(true);
     let mut table = TableSyntax::new(name);
     cursor.require_symbol("(")?;
-    loop {
+    entry(cursor, &mut table)?;
+    while cursor.symbol(",") {
         entry(cursor, &mut table)?;
-        if !cursor.symbol(",") {
-            break;
+    }
+    cursor.require_symbol(")")?;
+    cursor.set_sql(before);
+    Ok(table)
+}
+
+/// The parentheses of a table in a database, as the changes that make it of an empty one.
+pub(super) fn entries(cursor: &mut Cursor<'_>, table: &Ident, may_be_empty: bool) -> Parsed<Vec<TableChange>> {
+    cursor.require_symbol("(")?;
+    let mut changes = Vec::new();
+    if !(may_be_empty && cursor.at_symbol(")")) {
+        changes.push(addition(cursor, table, false)?);
+        while cursor.symbol(",") {
+            changes.push(addition(cursor, table, false)?);
         }
     }
     cursor.require_symbol(")")?;
@@ -121,8 +45,46 @@ pub fn table(cursor: &mut Cursor<'_>, name: Ident) -> Parsed<TableSyntax> {
         let words = cursor.peek().map_or("", |token| token.text).to_ascii_lowercase();
         return Err(refused(cursor, &words));
     }
-    cursor.set_sql(before);
-    Ok(table)
+    Ok(changes)
+}
+
+/// A column, a constraint, or `like`.
+pub(super) fn addition(cursor: &mut Cursor<'_>, table: &Ident, may_exist: bool) -> Parsed<TableChange> {
+    if cursor.at_word("like") && !names_column(cursor) && cursor.sql_words("like") {
+        return Ok(TableChange::Like(qualified(cursor)?, copied(cursor)?));
+    }
+    let mut added = TableSyntax::new(table.clone());
+    entry(cursor, &mut added)?;
+    Ok(TableChange::Add { added, may_exist })
+}
+
+/// True if a type of PostgreSQL follows the next word.
+fn names_column(cursor: &Cursor<'_>) -> bool {
+    let mut second = Cursor::new(Vec::from_iter(cursor.peek_second().cloned()));
+    second.set_sql(true);
+    type_name(&mut second).is_ok_and(|kind| kind.enum_type.is_none())
+}
+
+/// The options behind `like TABLE`.
+fn copied(cursor: &mut Cursor<'_>) -> Parsed<Copied> {
+    let mut copied = Copied::default();
+    loop {
+        let is_included = cursor.sql_words("including");
+        if !is_included && !cursor.sql_words("excluding") {
+            return Ok(copied);
+        }
+        let option = cursor.field()?;
+        for (name, part) in [
+            ("constraints", &mut copied.checks),
+            ("defaults", &mut copied.defaults),
+            ("identity", &mut copied.identity),
+            ("indexes", &mut copied.keys),
+        ] {
+            if option.is(name) || option.is("all") {
+                *part = is_included;
+            }
+        }
+    }
 }
 
 /// Consumes `with (fillfactor = 70)`, which has no effect on results.
@@ -132,21 +94,8 @@ fn skip_storage_parameters(cursor: &mut Cursor<'_>) {
     }
 }
 
-impl TableSyntax {
-    pub(super) fn new(name: Ident) -> TableSyntax {
-        TableSyntax {
-            name,
-            columns: Vec::new(),
-            uniques: Vec::new(),
-            checks: Vec::new(),
-            foreign_keys: Vec::new(),
-            is_unlogged: false,
-        }
-    }
-}
-
 /// A constraint or a column.
-pub(super) fn entry(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
+fn entry(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
     match table_constraint(cursor, table)? {
         true => Ok(()),
         false => column(cursor, table),
@@ -176,7 +125,7 @@ fn table_constraint(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<
         table.uniques.push(unique);
         skip_storage_parameters(cursor);
     } else if checks && cursor.sql_eat("check") {
-        check(cursor, table, name, None)?;
+        check(cursor, table, name)?;
     } else if cursor.sql_eat("foreign key") {
         cursor.require_symbol("(")?;
         let own = columns(cursor)?;
@@ -194,26 +143,16 @@ fn table_constraint(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<
 
 fn constraint(cursor: &mut Cursor<'_>, primary: bool, name: Option<Ident>) -> Parsed<TableUnique> {
     cursor.require_symbol("(")?;
-    Ok(TableUnique {
-        columns: columns(cursor)?,
-        primary,
-        name,
-        filter: None,
-    })
+    Ok(TableUnique::constraint(columns(cursor)?, primary, name))
 }
 
 /// After `check`.
-fn check(cursor: &mut Cursor<'_>, table: &mut TableSyntax, name: Option<Ident>, column: Option<&Ident>) -> Parsed<()> {
+fn check(cursor: &mut Cursor<'_>, table: &mut TableSyntax, name: Option<Ident>) -> Parsed<()> {
     cursor.require_symbol("(")?;
-    let words = words_of_item(cursor);
-    let condition = expression(cursor)?;
+    let condition = written_expression(cursor)?;
     cursor.require_symbol(")")?;
     cursor.sql_words("no inherit");
-    // PostgreSQL names a check after its column, if it has only one.
-    let names = table.columns.iter().map(|column| &column.name);
-    let read = Vec::from_iter(names.filter(|name| words.contains(&name.text.to_lowercase())));
-    let only = read.first().copied().filter(|_| read.len() == 1);
-    let rule = CheckRule::Check(name, column.or(only).cloned());
+    let rule = CheckRule::Check(name);
     table.checks.push(CheckSyntax { condition, rule });
     Ok(())
 }
@@ -230,13 +169,7 @@ pub(super) fn tokens_of_item<'t>(cursor: &Cursor<'t>) -> Vec<Token<'t>> {
     ahead.take_while(is_inside).cloned().collect()
 }
 
-/// Their texts, in lower case and without the quotes of a name.
-pub(super) fn words_of_item(cursor: &Cursor<'_>) -> Vec<String> {
-    let tokens = tokens_of_item(cursor);
-    Vec::from_iter(tokens.iter().map(|token| name_of(token).to_lowercase()))
-}
-
-fn name_of<'t>(token: &'t Token<'_>) -> &'t str {
+pub(super) fn name_of<'t>(token: &'t Token<'_>) -> &'t str {
     match &token.kind {
         TokenKind::Quoted(name) => name,
         _ => token.text,
@@ -245,28 +178,18 @@ fn name_of<'t>(token: &'t Token<'_>) -> &'t str {
 
 fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
     let name = cursor.name_as(TokenClass::Column)?;
-    let mut column = ColumnSyntax::new(name.clone());
-    if cursor.eat("serial") || cursor.sql_words("smallserial") {
-        column.serial = true;
-    } else if cursor.eat("bigserial") {
-        (column.kind, column.serial) = (SqlType::BigInt, true);
-    } else {
-        let kind = type_name(cursor)?;
-        if let Some(limit) = kind.limit {
-            table.checks.push(limit.check(cursor, &name)?);
+    let mut column = match serial_type(cursor) {
+        Some(kind) => ColumnSyntax::serial(name.clone(), kind),
+        None => {
+            let (kind, limit) = column_type(cursor, &name)?;
+            table.checks.extend(limit);
+            ColumnSyntax::new(name.clone(), kind)
         }
-        column.set_type(kind);
-    }
-    column.not_null = column.serial;
+    };
     let mut default = None;
     loop {
         let constraint = constraint_name(cursor)?;
-        let unique = |primary| TableUnique {
-            columns: vec![name.clone()],
-            primary,
-            name: constraint.clone(),
-            filter: None,
-        };
+        let unique = |primary| TableUnique::constraint(vec![name.clone()], primary, constraint.clone());
         if cursor.eat("primary key") {
             table.uniques.push(unique(true));
             skip_storage_parameters(cursor);
@@ -276,11 +199,11 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
         } else if cursor.eat("not null") {
             column.not_null = true;
         } else if cursor.eat("default") {
-            once("default", &mut default, cursor, expression)?;
+            once("default", &mut default, cursor, written_expression)?;
         } else if cursor.sql_eat("check") {
-            check(cursor, table, constraint, Some(&name))?;
-        } else if let Some(options) = identity(cursor)? {
-            column.set_identity(&options);
+            check(cursor, table, constraint)?;
+        } else if let Some((identity, options)) = identity(cursor)? {
+            column.set_identity(identity, &options);
         } else if cursor.at_word("generated") {
             return Err(refused(cursor, COMPUTED_COLUMN));
         } else if cursor.sql_eat("references") {
@@ -298,169 +221,69 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
     Ok(())
 }
 
-/// Consumes `generated … as identity`, if it comes next.
-pub(super) fn identity(cursor: &mut Cursor<'_>) -> Parsed<Option<SequenceOptions>> {
-    if !cursor.sql_eat("generated always as identity") && !cursor.sql_eat("generated by default as identity") {
-        return Ok(None);
-    }
-    if !cursor.sql_symbol("(") {
-        return Ok(Some(SequenceOptions::default()));
-    }
-    let options = SequenceOptions::read(cursor)?;
-    cursor.require_symbol(")")?;
-    Ok(Some(options))
-}
-
-impl ColumnSyntax {
-    fn new(name: Ident) -> ColumnSyntax {
-        ColumnSyntax {
-            detail: TypeDetail::Plain,
-            name,
-            kind: SqlType::Int,
-            enum_type: None,
-            serial: false,
-            sequence: None,
-            numbering: Numbering::FROM_ONE,
-            not_null: false,
-            default: None,
-        }
-    }
-
-    pub(super) fn set_type(&mut self, written: TypeName) {
-        let is_array = matches!(written.detail, TypeDetail::Array(_));
-        self.detail = written.detail;
-        self.kind = if is_array { SqlType::Text } else { written.kind };
-        self.enum_type = written.enum_type.filter(|_| !is_array);
-    }
-
-    pub(super) fn set_identity(&mut self, options: &SequenceOptions) {
-        (self.serial, self.not_null) = (true, true);
-        (self.sequence, self.numbering) = (options.name.clone(), options.numbering());
-    }
-
-    /// A default from a sequence makes a serial column.
-    pub(super) fn set_default(&mut self, default: Option<Expression>) {
-        let drawn = default.as_ref().and_then(|value| match &*value.node {
-            ExpressionKind::Call(name, arguments) if name.text.eq_ignore_ascii_case("nextval") => arguments.first(),
-            _ => None,
-        });
-        (self.serial, self.sequence) = (drawn.is_some(), drawn.and_then(sequence::named_by));
-        self.default = default.filter(|_| !self.serial);
-    }
-}
-
-/// After `create index`. Only a unique index can change a result.
-fn index(cursor: &mut Cursor<'_>, is_unique: bool) -> Parsed<NewIndex> {
-    cursor.sql_words("concurrently");
-    let may_exist = cursor.sql_eat("if not exists");
-    let name = match cursor.at_word("on") {
-        true => None,
-        false => Some(cursor.name()?),
-    };
-    cursor.require("on")?;
-    if cursor
-        .peek_second()
-        .is_some_and(|name| !name.is_symbol("(") && !name.is_symbol(".") && !name.is_word("using"))
-    {
-        cursor.sql_words("only");
-    }
-    let table = qualified(cursor)?;
-    if cursor.sql_eat("using") {
-        cursor.name()?;
-    }
-    let (mut unique, columns) = (None, first_names_in_parentheses(cursor));
-    if is_unique {
-        cursor.require_symbol("(")?;
-        unique = Some(TableUnique {
-            columns: index_columns(cursor)?,
-            primary: false,
-            name: name.clone(),
-            filter: None,
-        });
+fn serial_type(cursor: &mut Cursor<'_>) -> Option<ColumnType> {
+    let (kind, written) = if cursor.eat("serial") || cursor.sql_words("smallserial") {
+        (SqlType::Int, "int")
+    } else if cursor.eat("bigserial") {
+        (SqlType::BigInt, "bigint")
     } else {
-        cursor.skip_parentheses();
-    }
-    if cursor.sql_words("include") || cursor.sql_eat("with") {
-        cursor.skip_parentheses();
-    }
-    if cursor.sql_words("nulls not distinct") {
-        return Err(refused(cursor, "nulls not distinct"));
-    }
-    if cursor.sql_words("tablespace") {
-        cursor.name()?;
-    }
-    let filter = filter(cursor)?;
-    if let Some(unique) = &mut unique {
-        unique.filter = filter;
-    }
-    Ok(NewIndex {
-        usual_name: constraint_name_of(&table.name.text, &columns, "idx"),
-        index: IndexSyntax { table, unique, name },
-        may_exist,
+        return None;
+    };
+    Some(ColumnType {
+        kind,
+        detail: TypeDetail::Plain,
+        enum_type: None,
+        written: written.into(),
     })
 }
 
-/// The name with which each item in the next parentheses begins.
-fn first_names_in_parentheses(cursor: &Cursor<'_>) -> Vec<Ident> {
-    let tokens = tokens_of_item(cursor);
-    let list = tokens.split(|token| token.is_symbol(")")).next().unwrap_or_default();
-    let firsts = list
-        .windows(2)
-        .filter(|pair| pair[0].is_symbol("(") || pair[0].is_symbol(","));
-    Vec::from_iter(firsts.map(|pair| Ident::new(name_of(&pair[1]), pair[1].span)))
+/// The type of a column, and the check of its limit.
+pub(super) fn column_type(cursor: &mut Cursor<'_>, column: &Ident) -> Parsed<(ColumnType, Option<CheckSyntax>)> {
+    let (name, written) = cursor.with_text(type_name)?;
+    let limit = name.limit.map(|limit| limit.check(cursor, column)).transpose()?;
+    let is_array = matches!(name.detail, TypeDetail::Array(_));
+    let kind = ColumnType {
+        kind: if is_array { SqlType::Text } else { name.kind },
+        detail: name.detail,
+        enum_type: name.enum_type.filter(|_| !is_array),
+        written,
+    };
+    Ok((kind, limit))
 }
 
-/// `create index`.
-pub struct NewIndex {
-    index: IndexSyntax,
-    /// The name that PostgreSQL gives it if the text has none.
-    usual_name: String,
-    may_exist: bool,
+/// The check of the limit that the type of a column sets.
+pub fn limit_of(column: &ColumnSyntax) -> Parsed<Option<CheckSyntax>> {
+    let mut cursor = Cursor::new(tokens(&column.of_type.written, column.name.span.line));
+    cursor.set_sql(true);
+    Ok(column_type(&mut cursor, &column.name)?.1)
 }
 
-impl NewIndex {
-    pub fn add_to(mut self, indexes: &mut Vec<IndexSyntax>) {
-        let is_taken = |name: &str| {
-            let mut known = indexes.iter().flat_map(|index| &index.name);
-            known.any(|known| known.text.eq_ignore_ascii_case(name))
-        };
-        match &self.index.name {
-            Some(name) if self.may_exist && is_taken(&name.text) => return,
-            Some(_) => {}
-            None => {
-                let numbered = (1..).map(|number| format!("{}{number}", self.usual_name));
-                let free = [self.usual_name.clone()]
-                    .into_iter()
-                    .chain(numbered)
-                    .find(|name| !is_taken(name));
-                self.index.name = free.map(|name| Ident::new(&name, self.index.table.name.span));
-            }
-        }
-        if let Some(unique) = &mut self.index.unique {
-            unique.name.clone_from(&self.index.name);
-        }
-        indexes.push(self.index);
+/// Consumes `generated … as identity`, if it comes next.
+pub(super) fn identity(cursor: &mut Cursor<'_>) -> Parsed<Option<(Identity, SequenceOptions)>> {
+    let identity = if cursor.sql_eat("generated always as identity") {
+        Identity::Always
+    } else if cursor.sql_eat("generated by default as identity") {
+        Identity::ByDefault
+    } else {
+        return Ok(None);
+    };
+    if !cursor.sql_symbol("(") {
+        return Ok(Some((identity, SequenceOptions::default())));
     }
+    let options = SequenceOptions::read(cursor)?;
+    cursor.require_symbol(")")?;
+    Ok(Some((identity, options)))
 }
 
-fn index_columns(cursor: &mut Cursor<'_>) -> Parsed<Vec<Ident>> {
-    let mut columns = Vec::new();
-    loop {
-        let is_expression = cursor.peek().is_some_and(|token| token.is_symbol("("))
-            || cursor.peek_second().is_some_and(|token| token.is_symbol("("));
-        if is_expression {
-            return Err(refused(cursor, "unique index on an expression"));
-        }
-        columns.push(cursor.name_as(TokenClass::Column)?);
-        if !cursor.eat("desc") {
-            cursor.eat("asc");
-        }
-        if !cursor.sql_eat("nulls first") {
-            cursor.sql_eat("nulls last");
-        }
-        if !cursor.symbol(",") {
-            cursor.require_symbol(")")?;
-            return Ok(columns);
-        }
+impl ColumnSyntax {
+    /// A default from a sequence makes a serial column.
+    pub fn set_default(&mut self, default: Option<Expression>) {
+        let drawn = default.as_ref().and_then(|value| match &*value.node {
+            ExpressionKind::Call(name, arguments) if name.is("nextval") => arguments.first(),
+            _ => None,
+        });
+        (self.serial, self.sequence) = (drawn.is_some(), drawn.and_then(sequence::named_by));
+        (self.identity, self.new_sequence) = (None, None);
+        self.default = default.filter(|_| !self.serial);
     }
 }

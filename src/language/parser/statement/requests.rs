@@ -67,6 +67,7 @@ pub(super) fn message(cursor: &mut Cursor<'_>) -> Parsed<Expression> {
         span: start.to(cursor.last_span()),
         levels: 1,
         node: Rc::new(ExpressionKind::Name(path)),
+        written: None,
     })
 }
 

@@ -1,4 +1,5 @@
 //! Finds the lines that order random uuids by size. Simulated uuids rise, so no run shows the harm of that.
+//! The same holds for the numbers of a sequence with a `cache`.
 
 use super::reader::{self, Followed};
 use super::{Assignment, Holder};
@@ -14,7 +15,7 @@ const HOLDERS_MAX: usize = 2_000;
 /// Returns each line with the column, field or variable that it orders by.
 pub(crate) fn ordered_uuids(program: &Program) -> Vec<(u32, Holder)> {
     let flow = reader::read(program, Followed::UuidOrder);
-    let holders = holders_of_uuids(&flow.assignments);
+    let holders = holders_of_copies(Holder::Uuid, &flow.assignments);
 
     let mut found = Vec::new();
     for decision in flow.decisions.iter().filter(|decision| decision.is_ordering) {
@@ -28,14 +29,24 @@ pub(crate) fn ordered_uuids(program: &Program) -> Vec<(u32, Holder)> {
     found
 }
 
+/// Returns the first line that orders by the values of a column, also by way of variables and messages.
+pub(crate) fn line_ordering_by(program: &Program, column: Holder) -> Option<u32> {
+    let flow = reader::read(program, Followed::UuidOrder);
+    let mut holders = holders_of_copies(column.clone(), &flow.assignments);
+    holders.insert(column);
+    let mut orderings = flow.decisions.iter().filter(|decision| decision.is_ordering);
+    let found = orderings.find(|decision| decision.reads.iter().any(|holder| holders.contains(holder)));
+    found.map(|decision| decision.line)
+}
+
 fn draws(holder: &Holder, assignments: &[Assignment]) -> bool {
     assignments
         .iter()
         .any(|assignment| assignment.to == *holder && assignment.from == [Holder::Uuid])
 }
 
-fn holders_of_uuids(assignments: &[Assignment]) -> BTreeSet<Holder> {
-    let (mut known, mut open) = (BTreeSet::new(), vec![Holder::Uuid]);
+fn holders_of_copies(source: Holder, assignments: &[Assignment]) -> BTreeSet<Holder> {
+    let (mut known, mut open) = (BTreeSet::new(), vec![source]);
     while let Some(holder) = open.pop().filter(|_| known.len() < HOLDERS_MAX) {
         for Assignment { from, to, .. } in assignments {
             let copies = from.iter().filter_map(|from| copied(&holder, from, to));

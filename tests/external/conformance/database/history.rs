@@ -94,7 +94,7 @@ impl History {
                 .ok_or(format!("line {}: 'case NAME' comes first", number + 1))?;
             if line == "slow" {
                 history.pace = Pace::Slow;
-            } else if ["table ", "create ", "alter ", "drop ", "insert into "]
+            } else if ["table ", "create ", "alter ", "drop ", "insert into ", "select setval"]
                 .iter()
                 .any(|word| line.starts_with(word))
             {
