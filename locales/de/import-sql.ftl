@@ -11,6 +11,7 @@ sql-as-text = als `text` gespeichert, weil Crashpoint den Typ nicht kennt: { $su
 sql-renamed = umbenannt, weil jede Tabelle ein eigenes Wort als Namen braucht: { $subject }
 sql-next-number = die nächste Nummer ist weggelassen; um sie zu behalten, schreibe `select setval('SEQUENZ', ZAHL)` mit der letzten: { $subject }
 sql-rows = Zeilen weggelassen; übernommen werden nur die ersten { $limit } Zeilen aus `insert … values`, soweit ihre Tabelle sie annimmt (ein Datum nimmt sie nicht an): { $subject }
+sql-rows-without-names = Zeilen weggelassen, weil die Spalten hier eine andere Reihenfolge haben; nenne sie im Insert: { $subject }
 sql-values-replaced = Texte und Zahlen in den Zeilen von { $subject } sind durch harmlose ersetzt, sofern du die Werte nicht behältst
 sql-unclosed = ein Anführungszeichen oder Kommentar endet nicht, daher fehlt der Rest des Skripts: { $subject }
 sql-script-too-large = ab hier weggelassen, weil das Skript mehr als { $entries } Anweisungen und Spalten oder { $size } KiB Tabellen hat; importiere nur die Tabellen deines Ablaufs: { $subject }

@@ -12,6 +12,7 @@ sql-renamed = renamed, because each table needs one word of its own as its name:
 sql-next-number = its next number is left out; to keep it, write `select setval('SEQUENCE', NUMBER)` with the last one: { $subject }
 # Arguments: $limit, $subject
 sql-rows = rows left out; only the first { $limit } rows of `insert … values` are taken, if their table accepts them (it takes no dates): { $subject }
+sql-rows-without-names = rows left out, because the columns have another order here; name them in the insert: { $subject }
 sql-values-replaced = texts and numbers in the rows of { $subject } are replaced by harmless ones, unless you keep the values
 sql-unclosed = a quote or a comment does not end, so the rest of the script is left out: { $subject }
 # Arguments: $entries, $size, $subject

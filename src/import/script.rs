@@ -141,7 +141,10 @@ impl<'t> Statements<'t> {
             }
             if words.is_empty() {
                 line = self.line;
-            } else if nesting.is_outside() && (self.at_line_start || may_end(&words)) && begins_statement(self.rest) {
+            } else if nesting.is_outside()
+                && (self.at_line_start || may_end(&words))
+                && begins_statement(self.rest, &words[0])
+            {
                 // SQL Server needs no semicolon, and the last statement of a file may lack it.
                 break;
             }
@@ -212,9 +215,14 @@ fn may_end(words: &[SqlWord]) -> bool {
     words[0].is("if create alter drop insert") && words.last().is_some_and(|last| !last.is("grant revoke ,"))
 }
 
-fn begins_statement(rest: &str) -> bool {
+/// `first` is the first word of the open statement.
+fn begins_statement(rest: &str, first: &SqlWord) -> bool {
     let begins = |words: &&str| rest.get(..words.len()).unwrap_or_default().eq_ignore_ascii_case(words);
-    ["create ", "alter table ", "drop table "].iter().any(begins)
+    let is_further_insert = first.is("set insert") && begins(&"insert ");
+    is_further_insert
+        || ["create ", "alter table ", "drop table ", "set identity_insert "]
+            .iter()
+            .any(begins)
 }
 
 /// The next token of the language.
@@ -266,7 +274,12 @@ fn escaped(rest: &str, start: usize) -> (SqlWordKind, String, usize) {
     let (mut text, mut letters) = (String::new(), rest[start..].char_indices().peekable());
     while let Some((at, letter)) = letters.next() {
         match letter {
-            '\\' => text.extend(letters.next().map(|(_, next)| next)),
+            '\\' => text.extend(letters.next().map(|(_, next)| match next {
+                'n' => '\n',
+                'r' => '\r',
+                't' => '\t',
+                other => other,
+            })),
             '\'' if letters.next_if(|(_, next)| *next == '\'').is_none() => {
                 return (SqlWordKind::Text, text, start + at + 1);
             }

@@ -39,6 +39,8 @@ pub enum SqlNote {
     /// A counter whose next value is computed, or is an option of its table.
     NextNumber,
     Rows,
+    /// An insert without the names of its columns, whose database has them in another order.
+    RowsWithoutNames,
     ValuesReplaced,
     /// A quote or a comment without an end.
     Unclosed,
@@ -87,6 +89,7 @@ impl SqlNote {
             SqlNote::Renamed => texts::sql_renamed,
             SqlNote::NextNumber => texts::sql_next_number,
             SqlNote::Rows => return texts::sql_rows(language, &limits::SCRIPT_ROWS, &subject),
+            SqlNote::RowsWithoutNames => texts::sql_rows_without_names,
             SqlNote::ValuesReplaced => texts::sql_values_replaced,
             SqlNote::Unclosed => texts::sql_unclosed,
             SqlNote::ScriptTooLarge => {

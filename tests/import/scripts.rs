@@ -369,3 +369,36 @@ alter table jobs set (autovacuum_vacuum_threshold = 1000);\ndrop extension if ex
         assert_eq!((database.tables[0].names.len(), database.initial.len()), (2, 1));
     }
 }
+
+#[test]
+fn no_row_is_lost_or_moved_in_silence() {
+    assert_gives(
+        "CREATE TABLE [dbo].[T]([Id] [int] IDENTITY(1,1))\nGO\nSET IDENTITY_INSERT [dbo].[T] ON\nINSERT [dbo].[T] ([Id]) VALUES (0)
+         INSERT [dbo].[T] ([Id]) VALUES (1)\nSET IDENTITY_INSERT [dbo].[T] OFF\nGO",
+        &["table T (Id serial)", "insert into T (Id) values (0)", "insert into T (Id) values (1)"],
+        &[],
+    );
+    assert_gives(
+        "create table t (id int, a int); alter table t add column c int after id; insert into t values (1, 0, 1);",
+        &["table t (id int, a int, c int)"],
+        &["name them in the insert: insert into t"],
+    );
+    assert_gives(
+        "create table t (k int unique); insert into t values (1);\ninsert into t values (1) on conflict do nothing;
+         alter table t drop constraint t_k_key;",
+        &["table t (k int)", "insert into t (k) values (1)"],
+        &["insert into t"],
+    );
+}
+
+#[test]
+fn a_note_shows_no_text_in_double_quotes() {
+    let script =
+        r#"create table t (k text); UPDATE t SET k="secret"; INSERT INTO t SET k="secret"; call seed("secret");"#;
+    let import = imported(script, false);
+    assert!(
+        import.guesses.len() == 3 && !import.text.contains("secret"),
+        "{}",
+        import.text
+    );
+}

@@ -75,6 +75,10 @@ impl Translation {
                 options.retain(|option: &String| !option.eq_ignore_ascii_case("not null"));
                 break;
             }
+            // MySQL moves the column, and an insert of SQL Server skips it.
+            if words.at("after|first|identity") {
+                self.unordered.push(table.short.clone());
+            }
             self.note_key_options(table, written);
             let option = dialect::column_option(words);
             if option.is_empty() {

@@ -17,6 +17,11 @@ impl Translation {
         let table = TableName::read(&mut words).map_err(|_| SqlNote::Rows)?;
         require(self.schema.table_named(&table.full).is_some(), SqlNote::Rows)?;
         let columns = dialect::key_columns(&mut words).map_or_else(|_| String::new(), |names| format!("({names})"));
+        let is_unordered = self
+            .unordered
+            .iter()
+            .any(|known| known.eq_ignore_ascii_case(&table.short));
+        require(!is_unordered || !columns.is_empty(), SqlNote::RowsWithoutNames)?;
         words.eat("overriding system value");
         require(words.eat("values"), SqlNote::Rows)?;
 

@@ -16,6 +16,8 @@ pub(super) struct Translation {
     pub notes: SqlNotes,
     /// Types whose definition is left out.
     pub domains: Vec<String>,
+    /// The tables whose columns an insert of their own database counts differently.
+    pub unordered: Vec<String>,
     /// The values of the rows, as they were written.
     pub values: Vec<Vec<SqlWord>>,
     pub stand_ins: Option<StandIns>,
@@ -65,6 +67,7 @@ impl Translation {
             schema: Schema::new(),
             notes: SqlNotes::default(),
             domains: Vec::new(),
+            unordered: Vec::new(),
             values: Vec::new(),
             stand_ins,
             line: 1,
@@ -77,7 +80,11 @@ impl Translation {
                 continue;
             };
             let ends = match reason {
-                SqlNote::Rows => "( values select",
+                SqlNote::Rows | SqlNote::RowsWithoutNames => "( values select set",
+                // MySQL's texts in double quotes look like names.
+                _ if statement.words[0].is("update delete replace merge call exec execute select") => {
+                    "( = set values where"
+                }
                 _ => "returns as execute",
             };
             translation.note(reason, &without_values(SqlWords(&statement.words).until(ends)));
@@ -169,6 +176,7 @@ impl Translation {
         } else if words.at("alter index") && !words.has("rename") {
             Ok(())
         } else {
+            require(SqlWords(whole).at("create|alter"), SqlNote::NotSimulated)?;
             self.apply(&printed(whole), SqlNote::NotSimulated)
         }
     }

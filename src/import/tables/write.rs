@@ -310,7 +310,12 @@ impl<'s> SchemaWriter<'s> {
             let Some(table) = insert.table.filter(|table| *table < tables.len()) else {
                 continue;
             };
-            let (insert, head) = (&insert.syntax, format!("insert into {}", tables[table].name));
+            let head = format!("insert into {}", tables[table].name);
+            if insert.has_lost_its_key {
+                self.notes.add(insert.syntax.table.name.span.line, SqlNote::Rows, &head);
+                continue;
+            }
+            let insert = &insert.syntax;
             let columns = list(&insert.columns_in(&self.schema.tables[table]));
             let conflict = insert.on_conflict.as_ref().map_or("", |_| " on conflict do nothing");
             for (place, values) in &insert.rows {

@@ -123,6 +123,10 @@ pub enum Mistake {
     DropsTable(String),
     /// An `alter` that renames or drops something in a way that is not simulated.
     OtherAlter,
+    /// A statement below `database` that changes rows, but no `insert`.
+    RowsInScript(&'static str),
+    /// `on conflict` in a script that later drops a key of that table.
+    ConflictWithDroppedKey,
     /// A value for this identity column.
     GeneratedAlways(String),
     /// `cache` in the sequence of a column, and the line that orders by its values.
@@ -145,6 +149,8 @@ impl Mistake {
             NoItemAt { clause, position } => texts::mistake_no_item_at(language, clause, position),
             SessionSetting(setting) => texts::mistake_session_setting(language, setting),
             OtherAlter => texts::mistake_other_alter(language).to_owned(),
+            RowsInScript(verb) => texts::mistake_rows_in_script(language, verb),
+            ConflictWithDroppedKey => texts::mistake_conflict_with_dropped_key(language).to_owned(),
             GeneratedAlways(column) => texts::mistake_generated_always(language, column),
             CachedOrder { column, line } => texts::mistake_cached_order(language, column, line),
             DropsTable(table) => texts::mistake_drops_table(language, table),

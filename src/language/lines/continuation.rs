@@ -34,7 +34,8 @@ const BEGINNINGS: &str = "database broker outside service promise expect create 
     every handle receive follow begin commit rollback insert update delete select publish ack nack call sleep if else for try repeat done";
 
 /// First words of the statements of a script.
-const SCRIPT_BEGINNINGS: &str = "create alter comment drop grant revoke insert select set reset analyze vacuum lock";
+const SCRIPT_BEGINNINGS: &str =
+    "create alter comment drop grant revoke insert update delete truncate copy select set reset analyze vacuum lock";
 
 const ERROR_CLASSES: &str = "duplicate serialization deadlock aborted refused unreachable timeout error";
 

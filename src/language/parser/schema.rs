@@ -40,6 +40,8 @@ pub(crate) struct ScriptInsert {
     /// Its position in [`Schema::tables`]. `None` if the script had not made it yet.
     pub table: Option<usize>,
     pub syntax: InsertSyntax,
+    /// Its `on conflict` may have met a key that a later statement has dropped.
+    pub has_lost_its_key: bool,
 }
 
 impl Schema {
@@ -150,7 +152,11 @@ impl Schema {
                 // The rows of a script are examples, or come from a dump.
                 syntax.overrides = true;
                 let table = self.position(&syntax.table);
-                self.inserts.push(ScriptInsert { table, syntax: *syntax });
+                self.inserts.push(ScriptInsert {
+                    table,
+                    syntax: *syntax,
+                    has_lost_its_key: false,
+                });
                 Ok(())
             }
         }

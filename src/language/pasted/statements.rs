@@ -2,7 +2,7 @@
 
 use super::clauses::{check_around, column_position, entries, is_computed, text_column, true_check};
 use super::objects::{calls_writing_routine, object_name, type_omission};
-use super::tables::{Table, Tables, declaration_keyword, is_index};
+use super::tables::{Table, Tables, changes_earlier_rows, declaration_keyword, is_index};
 use super::usage::Usage;
 use super::without_effect::is_without_effect;
 use super::words::{has, has_pair, head, is_at, is_one_statement, left_out, name, name_at};
@@ -128,6 +128,9 @@ impl<'t> Script<'_, 't> {
         };
         if table.is_pasted && !table.matters {
             return Some(ErrorRemedy::Table(subject));
+        }
+        if table.is_pasted && !table.has_initial_rows && changes_earlier_rows(tokens) {
+            return Some(ErrorRemedy::Statement(Omission::WithoutEffect));
         }
         if is_index(tokens) && !tokens[1].is_word("unique") && (table.is_pasted || is_missing_feature(problem)) {
             return Some(ErrorRemedy::Statement(Omission::WithoutEffect));

@@ -25,6 +25,8 @@ pub(super) struct Table<'t> {
     is_declared: bool,
     /// It is renamed, or copied by `like`. So steps can read its columns under the name of another table.
     pub has_other_name: bool,
+    /// The script inserts rows into it.
+    pub has_initial_rows: bool,
     /// A step or a promise names it, or a table that matters needs it.
     pub matters: bool,
     /// Those of [`CHANGES`] that can happen to its rows.
@@ -47,6 +49,11 @@ pub(super) fn declaration_keyword(tokens: &[Token<'_>]) -> Option<usize> {
 
 pub(super) fn is_index(tokens: &[Token<'_>]) -> bool {
     is_at(tokens, 0, "create") && (is_at(tokens, 1, "index") || is_at(tokens, 1, "unique") && is_at(tokens, 2, "index"))
+}
+
+/// True for a statement that changes only the rows that one table has already.
+pub(super) fn changes_earlier_rows(tokens: &[Token<'_>]) -> bool {
+    is_at(tokens, 0, "update delete") || is_at(tokens, 0, "truncate") && !has(tokens, ", cascade restart")
 }
 
 impl<'t> Tables<'t> {
@@ -78,6 +85,8 @@ impl<'t> Tables<'t> {
         } else if is_at(tokens, 0, "drop") && is_at(tokens, 1, "index") {
             let start = 2 + usize::from(is_at(tokens, 2, "concurrently"));
             self.indexes.get(&name_at(tokens, start)?).cloned()
+        } else if changes_earlier_rows(tokens) {
+            name_at(tokens, 1 + usize::from(is_at(tokens, 1, "from table")))
         } else {
             name_at(tokens, 2).filter(|_| is_at(tokens, 0, "alter drop insert") && is_at(tokens, 1, "table into"))
         }
@@ -101,7 +110,9 @@ impl<'t> Tables<'t> {
                 .extend(name(&tokens[at - 1]).map(|index| (index, subject.clone())));
         }
         if let Some(renamed) = behind("rename", "to") {
+            let has_initial_rows = self.tables.get(&subject).is_some_and(|table| table.has_initial_rows);
             let table = self.tables.entry(renamed.clone()).or_default();
+            table.has_initial_rows |= has_initial_rows;
             (table.is_declared, table.is_pasted) = (true, true);
             self.give_other_name(subject.clone(), renamed);
         }
@@ -129,6 +140,7 @@ impl<'t> Tables<'t> {
         }
         if tokens[0].is_word("insert") {
             table.needed.extend(names_behind(tokens, "from join"));
+            table.has_initial_rows = true;
             table.changes.insert("insert");
             table
                 .changes

@@ -142,3 +142,35 @@ fn an_unreadable_column_matters_under_its_later_name() {
         assert!(status == 2 && out.contains("date"), "{schema}: {out}");
     }
 }
+
+#[test]
+fn a_script_changes_rows_only_by_inserts() {
+    let (jobs, step) = ("create table jobs (id int unique);", "insert into jobs values (9)");
+    let seeded = "insert into jobs values (1);";
+    let others = "create table version (n int);\ninsert into version values (1);\nupdate version set n = 2;";
+    for (rest, advice) in [
+        (
+            format!("{seeded}\nupdate jobs set id = 2;"),
+            Some("only `insert` gives rows"),
+        ),
+        (format!("{seeded}\ntruncate jobs;"), Some("only `insert` gives rows")),
+        ("copy jobs from stdin;".to_owned(), Some("--inserts")),
+        (
+            format!(
+                "{seeded}\ninsert into jobs values (1) on conflict do nothing;\nalter table jobs drop constraint jobs_id_key;"
+            ),
+            Some("drops a key"),
+        ),
+        (
+            format!("delete from jobs;\n{others}\nalter table jobs add n int;"),
+            None,
+        ),
+        ("alter table if exists old.jobs drop column id;".to_owned(), None),
+    ] {
+        let (status, out) = with_step(&format!("{jobs}\n{rest}"), step);
+        assert!(
+            advice.map_or(status == 0, |advice| status == 2 && out.contains(advice)),
+            "{rest}: {out}"
+        );
+    }
+}

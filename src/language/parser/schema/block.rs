@@ -32,6 +32,10 @@ impl Schema {
             let problem = Problem::NotInSql(format!("create table {} ()", empty.text));
             errors.push(Diagnostic::new(empty.span, problem));
         }
+        let stale = schema.inserts.iter().filter(|insert| insert.has_lost_its_key);
+        let places = stale.filter_map(|insert| Some(insert.syntax.on_conflict.as_ref()?.span));
+        errors.extend(places.map(|place| Diagnostic::new(place, Problem::Mistake(Mistake::ConflictWithDroppedKey))));
+        schema.insert_parents_first();
         let database = DatabaseSyntax {
             name,
             tables: schema.tables,
@@ -72,7 +76,9 @@ fn fixes_order(statement: &ScriptStatement) -> bool {
 /// The table that a statement needs.
 fn changed_table(statement: &mut ScriptStatement) -> Option<&mut Qualified> {
     match statement {
-        ScriptStatement::AlterTable { name, .. } => Some(name),
+        ScriptStatement::AlterTable {
+            name, may_lack: false, ..
+        } => Some(name),
         ScriptStatement::CreateIndex(index) => Some(&mut index.table),
         _ => None,
     }

@@ -3,11 +3,15 @@
 //! A run makes the tables in their last form, and then inserts all rows. So before a default, a sequence or a type changes, the
 //! earlier inserts get the values that they would have stored.
 
-use super::Schema;
+use super::{Schema, ScriptInsert};
+use crate::base::sorting::SharedSort;
 use crate::language::ast::{ColumnSyntax, Expression, ExpressionKind, Ident, InsertSyntax, TableSyntax, TypeDetail};
 use crate::language::cursor::Parsed;
 use crate::language::diagnostics::{Diagnostic, Mistake, Problem};
 use crate::language::parser::sql_names::identifier;
+
+/// Parents above a table that are followed, each by a call on the stack.
+const PARENTS_MAX: u32 = 64;
 
 impl Schema {
     /// A table and the inserts into it.
@@ -115,6 +119,55 @@ impl Schema {
             }
         }
         Ok(())
+    }
+
+    /// Marks the inserts that a dropped key may have kept from storing a row.
+    pub(super) fn forget_key(&mut self, table: usize) {
+        let mut rows = 0;
+        for insert in self.inserts.iter_mut().filter(|insert| insert.table == Some(table)) {
+            rows += insert.syntax.rows.len();
+            let may_conflict = rows > 1 || insert.syntax.select.is_some();
+            insert.has_lost_its_key |= may_conflict && insert.syntax.on_conflict.is_some();
+        }
+    }
+
+    /// A dump inserts its tables in the order of their names, and adds the foreign keys afterwards. A run has them from its start.
+    pub(super) fn insert_parents_first(&mut self) {
+        let is_added_later = |insert: &ScriptInsert| {
+            let mut keys = insert.table.iter().flat_map(|table| &self.tables[*table].foreign_keys);
+            keys.any(|key| key.parent.name.span > insert.syntax.table.name.span)
+        };
+        if !self.inserts.iter().any(is_added_later) || self.require_independent_rows().is_err() {
+            return;
+        }
+        let mut ranks = vec![None; self.tables.len()];
+        for table in 0..self.tables.len() {
+            self.rank(table, &mut ranks, 0);
+        }
+        self.inserts.sort_shared_by_key(|insert| {
+            (
+                insert.table.and_then(|table| ranks[table]),
+                insert.syntax.table.name.span,
+            )
+        });
+    }
+
+    /// The length of the longest chain of parents above a table. A cycle ends the chain.
+    fn rank(&self, table: usize, ranks: &mut [Option<u32>], depth: u32) -> u32 {
+        if let Some(rank) = ranks[table] {
+            return rank;
+        }
+        ranks[table] = Some(0);
+        let parents = self.tables[table]
+            .foreign_keys
+            .iter()
+            .filter_map(|key| self.position(&key.parent));
+        let others = parents.filter(|parent| *parent != table && depth < PARENTS_MAX);
+        let rank = others
+            .map(|parent| self.rank(parent, ranks, depth + 1) + 1)
+            .max()
+            .unwrap_or(0);
+        *ranks[table].insert(rank)
     }
 
     /// An earlier `insert … select` would read the tables as they are after a renaming or a drop.

@@ -185,6 +185,9 @@ impl Schema {
                 && !others.iter().any(|key| is_key(&key.columns, columns))
         });
         self.tables[table].uniques = others;
+        if !dropped.is_empty() {
+            self.forget_key(table);
+        }
         Ok(())
     }
 
@@ -193,6 +196,10 @@ impl Schema {
         self.drop_values(table, column)?;
         let name = self.tables[table].columns[column].name.clone();
         self.drop_keys_to(table, |columns| has(columns, &name));
+
+        if self.tables[table].uniques.iter().any(|key| has(&key.columns, &name)) {
+            self.forget_key(table);
+        }
 
         let own = &mut self.tables[table];
         let is_read = |condition: &Expression| condition.names_column(&name.text);

@@ -132,6 +132,12 @@ fn statement(cursor: &mut Cursor<'_>) -> Parsed<ScriptStatement> {
         drop_statement(cursor)
     } else if cursor.at_word("select") && cursor.ahead("setval") {
         setval(cursor)
+    } else if let Some(verb) = ["update", "delete", "truncate", "copy"]
+        .into_iter()
+        .find(|verb| cursor.at_word(verb))
+    {
+        let problem = Problem::Mistake(Mistake::RowsInScript(verb));
+        Err(Box::new(Diagnostic::new(cursor.span(), problem)))
     } else if cursor.eat("create") {
         create(cursor)
     } else if cursor.eat("insert into") {
