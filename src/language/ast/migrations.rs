@@ -77,7 +77,7 @@ pub enum TableChange {
     WithoutEffect,
 }
 
-/// What `like` copies besides the columns.
+/// The options of `like`: the parts of a table that it copies with the columns.
 #[derive(Clone, Copy, Default)]
 pub struct Copied {
     pub checks: bool,

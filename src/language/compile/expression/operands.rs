@@ -39,7 +39,7 @@ fn is_narrow(operand: &Typed) -> bool {
 /// The parts of `a + b + c + …` that are checked for an overflow by themselves. A cast around each part doubles the nesting.
 const CHECKED_PARTS_MAX: u32 = 8;
 
-/// Removes the check of the first parts of a long chain. The whole is checked.
+/// Removes the checks of the later parts of a long chain. Its first parts and its result are checked.
 fn within_chain(first: Expr, written: &Expression, operator: Operator) -> Expr {
     match (first, &*written.node) {
         (Expr::Cast(part, SqlType::Int), ExpressionKind::Binary(inner, ..))
