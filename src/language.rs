@@ -4,7 +4,7 @@
 //!
 //! `lexer` splits a line into tokens, `lines` builds the line tree, `parser` builds the abstract syntax tree (`ast`) and recovers from
 //! syntax errors, `compile` resolves names and emits the instructions of [`crate::model::program`].
-//! `pasted` leaves out the parts of a pasted schema that cannot be read and cannot matter.
+//! `pasted` leaves out the parts of a pasted schema that cannot be read and cannot matter, and `secrets` hides their texts.
 //! `fault` parses and formats fault lines, [`edit`] changes them in a text, [`highlight()`] classifies the words of a line.
 //! [`outline`] has the blocks of a text with their tokens, for all that reads or changes a text without compiling it.
 //! `completion` finds the words and names that may stand at the caret.
@@ -38,12 +38,14 @@ pub mod outline;
 mod parser;
 mod passwords;
 mod pasted;
+mod secrets;
+mod stand_ins;
 
 pub(crate) use compile::is_uuid_function;
 pub(crate) use diagnostics::other_broker_named;
 pub use diagnostics::{Diagnostic, Expected, Fix, FixAction, Mistake, NameKind, Problem, Span, nearest};
 pub use editor::completion::{Completions, Suggestion, completions, opens_block};
-pub(crate) use editor::fixes::foreign_tables;
+pub(crate) use editor::fixes::{foreign_tables, probable_type};
 pub use editor::highlight::{Class, highlight};
 pub use editor::reference::explain;
 pub use fault::FAULT_LINE_WORDS;
@@ -53,8 +55,10 @@ pub(crate) use lexer::{TokenKind, first_token};
 pub(crate) use lines::down_parts_of_script;
 pub use outline::{TextBlock, blocks};
 pub(crate) use parser::{Schema, identifier, session_setting};
-pub use passwords::without_passwords;
+pub(crate) use passwords::without_passwords;
 pub(crate) use pasted::is_without_effect;
+pub use secrets::without_secrets;
+pub(crate) use stand_ins::without_texts;
 
 use crate::base::sorting::SharedSort;
 use crate::base::{limits, meter};
@@ -123,6 +127,15 @@ struct CheckedText {
     syntax_errors: usize,
 }
 
+/// A checked text, with the lines that were compiled and the objects of its scripts.
+struct ReadText<'t> {
+    checked: CheckedText,
+    lines: Vec<lines::SourceLine<'t>>,
+    objects: Vec<lines::ScriptObject<'t>>,
+    /// One of the objects matters, and so is an error.
+    refuses_objects: bool,
+}
+
 fn check(text: &str) -> CheckedText {
     if text.len() > TEXT_MAX {
         let start = Span {
@@ -137,16 +150,24 @@ fn check(text: &str) -> CheckedText {
             syntax_errors: 1,
         };
     }
-    let mut too_deep = Vec::new();
-    let (mut lines, skipped) = lines::tree_and_skipped(text, &mut too_deep);
+    read_text(text).checked
+}
+
+fn read_text(text: &str) -> ReadText<'_> {
+    let mut tree_errors = Vec::new();
+    let (mut lines, skipped) = lines::tree_and_skipped(text, &mut tree_errors);
     let check_with = |lines: &[lines::SourceLine<'_>], refusals: &pasted::Refusals<'_>| {
         meter::spend((text.len() / BYTES_PER_WORK) as u64);
-        check_lines(lines, [&too_deep[..], &refusals.errors].concat(), &refusals.declaring)
+        check_lines(
+            lines,
+            [&tree_errors[..], &refusals.errors].concat(),
+            &refusals.declaring,
+        )
     };
     let no_refusals = pasted::Refusals::default();
     let mut checked = check_with(&lines, &no_refusals);
 
-    let mut left_out = Vec::new();
+    let (mut left_out, mut refuses_objects) = (Vec::new(), false);
     if let Some(mut scripts) = pasted::Scripts::of(&lines, &skipped.objects, &checked.diagnostics) {
         let mut rounds = 0;
         while rounds < limits::OMISSION_ROUNDS && scripts.leave_out(&mut lines, &checked.diagnostics) {
@@ -156,7 +177,8 @@ fn check(text: &str) -> CheckedText {
         }
         let refusals;
         (left_out, refusals) = scripts.finish(&lines, &checked.diagnostics);
-        if !refusals.errors.is_empty() {
+        refuses_objects = !refusals.errors.is_empty();
+        if refuses_objects {
             checked = check_with(&lines, &refusals);
         }
     }
@@ -164,7 +186,12 @@ fn check(text: &str) -> CheckedText {
         let settings = Rc::make_mut(&mut Rc::make_mut(&mut scenario.program).settings);
         (settings.down_parts, settings.left_out) = (skipped.down_parts, left_out);
     }
-    checked
+    ReadText {
+        checked,
+        lines,
+        objects: skipped.objects,
+        refuses_objects,
+    }
 }
 
 /// Parses and compiles the lines of a text, as far as they can be read. `diagnostics` and `unread` are of parts that are not among them.

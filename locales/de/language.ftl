@@ -5,6 +5,7 @@ problem-tab = Rücke mit Leerzeichen ein, nicht mit Tabulatoren.
 problem-indentation = Die Einrückung dieser Zeile passt zu keiner Zeile darüber.
 problem-too-deep = Blöcke sind tiefer als { $limit } Ebenen verschachtelt.
 problem-unknown-character = `{ $character }` hat hier keine Bedeutung.
+problem-open-comment = Dieser Kommentar wird nie geschlossen und verdeckt alle Zeilen darunter. Beende ihn mit `*/` oder schreib `--` für einen einzeiligen Kommentar.
 problem-open-text = Der Text, der mit { $quote } beginnt, endet nicht in dieser Zeile.
 problem-number-too-large = Diese Zahl ist zu groß.
 problem-unknown-unit = `{ $unit }` ist keine Zeiteinheit. Es gibt `ms`, `s`, `min`, `h` und `d`.

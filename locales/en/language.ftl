@@ -5,6 +5,7 @@ problem-tab = Indent with spaces, not with tabs.
 problem-indentation = The indentation of this line matches no line above it.
 problem-too-deep = Blocks are nested deeper than { $limit } levels.
 problem-unknown-character = `{ $character }` has no meaning here.
+problem-open-comment = This comment is never closed, so it hides all lines below. End it with `*/`, or write `--` for a comment of one line.
 problem-open-text = The text that starts with { $quote } does not end on this line.
 problem-number-too-large = This number is too large.
 problem-unknown-unit = `{ $unit }` is not a unit of time. The units are `ms`, `s`, `min`, `h` and `d`.

@@ -4,6 +4,7 @@ use super::{GuessKind, ImportGuess};
 use crate::base::limits;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
+use crate::language::without_texts;
 
 /// Letters of the subject of a note.
 pub(super) const SHOWN_MAX: usize = 120;
@@ -169,7 +170,12 @@ impl SqlNotes {
     /// The notes as lines of a scenario, so that they stay with a saved text.
     pub fn comments(&self) -> String {
         let (guesses, language) = (self.guesses(), Language::En);
-        let line = |guess: &ImportGuess| texts::import_line(language, &guess.line, &guess.text(language));
+        let line = |guess: &ImportGuess| {
+            // A comment is shared with its scenario.
+            let party = without_texts(&guess.party);
+            let shared = ImportGuess { party, ..*guess };
+            texts::import_line(language, &guess.line, &shared.text(language))
+        };
         let more = Some(guesses.len().saturating_sub(COMMENTS_MAX)).filter(|count| *count > 0);
         let more = more.map(|count| SqlNote::More.text(&count.to_string(), language));
         let lines = guesses.iter().take(COMMENTS_MAX).map(line).chain(more);

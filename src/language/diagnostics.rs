@@ -184,6 +184,7 @@ pub enum Problem {
     },
     UnknownCharacter(char),
     OpenText(char),
+    OpenComment,
     NumberTooLarge,
     UnknownUnit(String),
     // The grammar.

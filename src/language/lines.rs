@@ -97,6 +97,7 @@ pub(super) fn tree_and_skipped<'t>(
     diagnostics: &mut Vec<Diagnostic>,
 ) -> (Vec<SourceLine<'t>>, Skipped<'t>) {
     let texts = flat::texts(text);
+    diagnostics.extend(flat::unclosed_comment(&texts).map(|span| Diagnostic::new(span, Problem::OpenComment)));
     let (flat, down_parts) = down_parts::without(&texts);
     let (flat, objects) = objects::without(flat);
     let mut flat = continuation::joined(scripts::without_psql_commands(flat));

@@ -1,4 +1,4 @@
-//! Hides the passwords of a pasted script before its text is shared. Their statements are left out of each run, so no result changes.
+//! Hides the passwords that `secrets` cannot know of: those in comments, and those in a script or log that is no scenario yet.
 //!
 //! The text is searched, not parsed: it may have errors, and a role is often made within a `do` block or kept as a comment.
 
@@ -11,10 +11,10 @@ const VERBS: [&str; 2] = ["create", "alter"];
 const OWNERS: [&str; 6] = ["role", "user", "group", "login", "subscription", "server"];
 /// In such a statement a secret follows these words: `password '…'`, MySQL's `identified by '…'`, `connection 'host=… password=…'`.
 const BEFORE_SECRET: [&str; 3] = ["password", "by", "connection"];
-const HIDDEN: &str = "hidden";
+pub(super) const HIDDEN: &str = "hidden";
 
 /// Returns the text with a stand-in for each password. Each line keeps its number.
-pub fn without_passwords(text: &str) -> Cow<'_, str> {
+pub(crate) fn without_passwords(text: &str) -> Cow<'_, str> {
     let mut shared = Cow::Borrowed(text);
     for secret in secrets(text).into_iter().rev() {
         let line_ends = "\n".repeat(text[secret.clone()].matches('\n').count());
@@ -154,7 +154,7 @@ fn is_among(word: &str, words: &[&str]) -> bool {
 }
 
 /// Returns the place of the content of the quoted text that comes next. One that is never closed ends with its line.
-fn quoted_after(text: &str, at: usize) -> Option<Range<usize>> {
+pub(super) fn quoted_after(text: &str, at: usize) -> Option<Range<usize>> {
     let prefixed = text[at..].trim_start();
     let has_escapes = prefixed.starts_with(['e', 'E']);
     let literal = prefixed.strip_prefix(['e', 'E', 'n', 'N']).unwrap_or(prefixed);

@@ -20,6 +20,7 @@ mod usage;
 mod without_effect;
 mod words;
 
+pub(super) use triggers::has_column_as_text;
 pub(crate) use without_effect::is_without_effect;
 
 use super::diagnostics::Diagnostic;

@@ -72,7 +72,7 @@ impl LessonLink {
         let lesson = match &self.source {
             LessonSource::BuiltIn(id) => format!("{OVERVIEW}/{id}"),
             LessonSource::Text(text) if text.len() > TEXT_LIMIT => return Err(LinkError::TooLarge),
-            LessonSource::Text(text) => v1::sealed(format!("{OVERVIEW}/{TEXT}{}", v1::encoded(text))),
+            LessonSource::Text(text) => v1::sealed(format!("{OVERVIEW}/{TEXT}{}", v1::encoded_lesson(text))),
         };
         let round = match self.round {
             Round::First => "",

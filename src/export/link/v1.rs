@@ -30,7 +30,7 @@ use super::reworded::is_reworded;
 use super::{Decoded, LinkError, SharedScenario, SharedView, TEXT_LIMIT, earlier};
 use crate::catalog::scenarios::Preset;
 use crate::language::fault_lines::{Split, is_fault_line, join, split};
-use crate::language::without_passwords;
+use crate::language::without_secrets;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use miniz_oxide::deflate::core::{CompressorOxide, TDEFLFlush, compress_to_output, create_comp_flags_from_zip_params};
@@ -135,9 +135,25 @@ fn packed_word(word: &str) -> Option<String> {
     (!word.is_empty() && !word.ends_with('#')).then_some(packed)
 }
 
-/// Returns the compressed text in base64url. Each text of any link passes through here, so no link has a password.
+/// Returns a compressed scenario in base64url. Each text of any link passes through here, so no link has a secret.
 pub(super) fn encoded(text: &str) -> String {
-    BASE64.encode(packed(&without_passwords(text)))
+    BASE64.encode(packed(&without_secrets(text)))
+}
+
+/// The same for a lesson. Each of its scenarios ends at the next step or scenario.
+pub(super) fn encoded_lesson(text: &str) -> String {
+    let mut sections = vec![String::new()];
+    for line in text.split_inclusive('\n') {
+        if line.starts_with("scenario ") || line.starts_with("step ") {
+            sections.push(String::new());
+        }
+        sections
+            .last_mut()
+            .into_iter()
+            .for_each(|section| section.push_str(line));
+    }
+    let shared = String::from_iter(sections.iter().map(|section| without_secrets(section)));
+    BASE64.encode(packed(&shared))
 }
 
 /// Returns the text's part of a deflate stream that begins with the dictionary.

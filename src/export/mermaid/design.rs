@@ -3,7 +3,7 @@
 use super::{DiagramWriter, participant_id};
 use crate::base::texts::Language;
 use crate::export::title::Title;
-use crate::language::without_passwords;
+use crate::language::without_secrets;
 use crate::language::{TextBlock, blocks};
 use crate::model::draft::Draft;
 use crate::model::program::{Destination, Party, Program, Request, Scenario, Service};
@@ -18,7 +18,7 @@ pub fn design(text: &str, scenario: &Scenario) -> String {
     for mark in Draft::of(text).unwrap_or_default().mark() {
         writer.line("%% crashpoint:", mark.trim_start_matches("-- "));
     }
-    let blocks = blocks(&without_passwords(text));
+    let blocks = blocks(&without_secrets(text));
     let names = parties(&scenario.program);
     for name in &names {
         let is_own = |block: &&TextBlock| head(&block.text).1 == name;

@@ -10,6 +10,7 @@ use crate::judge::story::Decisive;
 use crate::judge::verdict::{self, Assessment, Finding, Verdict};
 use crate::judge::why;
 use crate::language::edit;
+use crate::language::{parse_if_valid, without_secrets};
 use crate::model::draft::Draft;
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use crate::search::{CheckLimits, CheckOptions, CrashSweep, DesignCheck, Doubt, kept_in_sweeps};
@@ -115,6 +116,13 @@ impl Answer {
 
     fn worst_point(&self) -> Option<&Point> {
         Some(&self.sweep.as_ref()?.worst_point()?.point)
+    }
+
+    /// The assumed settings, and the parts that the simulation leaves out. These are quoted, so they come from the shared text.
+    pub(super) fn remarks(&self, language: Language) -> Vec<String> {
+        let shared = parse_if_valid(&without_secrets(&self.text));
+        let remarks = shared.map(|scenario| describe::product_remarks(&scenario, self.trace.ended_at, language));
+        remarks.unwrap_or_default()
     }
 
     pub(super) fn judged(text: String, scenario: Rc<Scenario>, events_max: u32) -> Answer {

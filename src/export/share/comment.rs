@@ -5,7 +5,6 @@ use super::markdown::{escaped, fenced};
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
 use crate::base::texts::{self, Language};
 use crate::export::mermaid::RunDiagram;
-use crate::judge::describe;
 
 /// The way to open the run from a comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -123,7 +122,7 @@ fn body(answer: &Answer, language: Language) -> String {
 
 /// The assumed settings and the parts that the simulation leaves out, as plain text.
 fn product_remarks(answer: &Answer, language: Language) -> Vec<String> {
-    let remarks = describe::product_remarks(&answer.scenario, answer.trace.ended_at, language);
+    let remarks = answer.remarks(language);
     remarks.iter().map(|remark| remark.replace('`', "")).collect()
 }
 

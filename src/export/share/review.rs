@@ -22,6 +22,7 @@ use crate::export::link::{self, BEFORE_MARK, LinkError, PlayHead, SharedComparis
 use crate::judge::load;
 use crate::language::fault_lines::design_lines;
 use crate::language::outline::without_comments;
+use crate::language::without_secrets;
 use crate::model::draft::Draft;
 use crate::model::program::Scenario;
 use crate::search::failed_trial;
@@ -215,7 +216,7 @@ impl ReviewWriter<'_> {
             Err(error) => error.no_link_text(language),
         };
         let whole = |title: &str, design: &CheckedDesign<'_>| {
-            let code = design.text.to_owned();
+            let code = without_secrets(design.text);
             Part::Folded(
                 title.to_owned(),
                 vec![Part::Code {
@@ -252,7 +253,7 @@ impl ReviewWriter<'_> {
 }
 
 fn design_text(text: &str, has_sql: bool, language: Language) -> Part {
-    let code = without_comments(&with_only_crash(text, None));
+    let code = without_comments(&without_secrets(&with_only_crash(text, None)));
     let mut parts = Vec::from_iter(has_sql.then(|| Part::text(texts::review_design_note(language))));
     parts.push(Part::Code { notation: "", code });
     Part::Folded(texts::review_design_now(language).to_owned(), parts)

@@ -18,6 +18,7 @@ impl Problem {
             Indentation => texts::problem_indentation(language).into(),
             TooDeep { levels_max } => texts::problem_too_deep(language, levels_max),
             UnknownCharacter(character) => texts::problem_unknown_character(language, &character.escape_debug()),
+            OpenComment => texts::problem_open_comment(language).to_owned(),
             OpenText(quote) => texts::problem_open_text(language, quote),
             NumberTooLarge => texts::problem_number_too_large(language).into(),
             UnknownUnit(unit) => texts::problem_unknown_unit(language, unit),

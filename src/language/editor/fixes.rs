@@ -36,6 +36,7 @@ mod words;
 use crate::language::CheckedText;
 use crate::language::diagnostics::{Diagnostic, Fix, FixAction, Mistake, NameKind, Problem, Span};
 use crate::language::lexer::{Token, TokenKind};
+pub(crate) use columns::probable_type;
 use context::ErrorContext;
 pub(crate) use dialect::foreign_tables;
 use lined_text::{LinedText, TextLine};

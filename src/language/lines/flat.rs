@@ -1,5 +1,6 @@
 //! A line before it has its place in the tree.
 
+use crate::language::diagnostics::Span;
 use crate::language::lexer::{self, Token, TokenKind};
 
 /// True for one of these words or signs.
@@ -60,6 +61,25 @@ pub(super) fn lines<'t>(texts: &[&'t str]) -> impl Iterator<Item = FlatLine<'t>>
             tokens,
         })
     })
+}
+
+/// The place of a `/*` that is never closed.
+pub(super) fn unclosed_comment(texts: &[&str]) -> Option<Span> {
+    let mut open = None;
+    for (text, number) in texts.iter().zip(1..) {
+        let start = match open {
+            Some(_) => text.find("*/").map(|end| end + 2),
+            None => text.contains("/*").then_some(0),
+        };
+        if let Some(start) = start {
+            let last = tokens_from(text, number, start).pop().filter(is_open_comment);
+            open = last.map(|comment| Span {
+                length: 2,
+                ..comment.span
+            });
+        }
+    }
+    open
 }
 
 /// The tokens of a line from one of its bytes on.

@@ -1,7 +1,7 @@
 //! Differences between two texts, line by line.
 
 use super::Outline;
-use crate::language::passwords::without_passwords;
+use crate::language::secrets::without_secrets;
 use similar::DiffTag;
 use similar::algorithms::{Capture, lcs};
 
@@ -27,7 +27,7 @@ const PAIRS_MAX: usize = 1_000_000;
 /// block. Faults, `expect`, descriptions and blank lines do not count.
 pub fn difference(old: &str, new: &str) -> Vec<DiffLine> {
     // Comments and reports of CI show the difference to others.
-    let (old, new) = (without_passwords(old), without_passwords(new));
+    let (old, new) = (without_secrets(old), without_secrets(new));
     let lines = merged(&design_lines(&old), &design_lines(&new));
     let mut result = Vec::new();
     let mut last: Option<usize> = None;

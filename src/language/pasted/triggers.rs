@@ -5,6 +5,7 @@ use super::words::{calls, has, has_pair, is_at, name, name_at, names_within};
 use crate::language::compile::is_function;
 use crate::language::diagnostics::Problem;
 use crate::language::lexer::{Token, TokenKind};
+use crate::language::lines::{ObjectKind, ScriptObject};
 use std::collections::BTreeSet;
 
 /// Words of the statements that change rows, run other code, or wait.
@@ -143,6 +144,12 @@ impl<'a, 't> Trigger<'a, 't> {
         }
         Some(columns)
     }
+}
+
+/// True for a trigger whose texts name the column that it sets.
+pub(in crate::language) fn has_column_as_text(object: &ScriptObject<'_>) -> bool {
+    object.kind == ObjectKind::Trigger
+        && Trigger::read(&object.tokens, "on").is_some_and(|trigger| trigger.column_of_builtin().is_some())
 }
 
 /// True for a `raise` that is no mere message.

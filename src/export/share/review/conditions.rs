@@ -4,7 +4,6 @@ use super::design::CheckedDesign;
 use crate::base::texts::{self, Language};
 use crate::export::share::document::Part;
 use crate::export::share::{Answer, AnswerTask};
-use crate::judge::describe;
 use crate::model::draft::Draft;
 use crate::model::program::Scenario;
 use std::collections::BTreeSet;
@@ -39,7 +38,7 @@ pub(super) fn parts(
 
 /// The assumed settings of products, and the parts that the simulation leaves out.
 pub(super) fn simulation_notes(answer: &Answer, language: Language) -> Option<Part> {
-    let remarks = describe::product_remarks(&answer.scenario, answer.trace.ended_at, language);
+    let remarks = answer.remarks(language);
     let title = texts::share_assumptions(language).to_owned();
     (!remarks.is_empty()).then(|| Part::Folded(title, vec![Part::items(remarks)]))
 }

@@ -21,7 +21,7 @@ const TYPES: [&str; 6] = ["text", "int", "boolean", "timestamptz", "interval", "
 const CHANGES_MAX: usize = 8;
 
 /// The probable type of a column with this name.
-pub fn type_of(name: &str) -> &'static str {
+pub fn probable_type(name: &str) -> &'static str {
     let name = name.to_ascii_lowercase();
     let is_told = |known: &str| name.split('_').any(|part| super::among(part, known));
     NAMES
@@ -39,7 +39,7 @@ impl NewColumns {
         let kind = match value.map(|value| &value.kind) {
             Some(TokenKind::Text(_)) => "text",
             Some(TokenKind::Int(_)) => "int",
-            _ => type_of(name),
+            _ => probable_type(name),
         };
         NewColumns(vec![(name.to_owned(), kind)])
     }
@@ -111,7 +111,7 @@ impl NewColumns {
                 known,
                 ..
             } if known.iter().all(|name| self.0.iter().any(|(own, _)| **own == **name)) => {
-                self.0.push((name.to_string(), type_of(name)));
+                self.0.push((name.to_string(), probable_type(name)));
                 true
             }
             Problem::ColumnType { column, found, .. } => {
@@ -141,7 +141,7 @@ pub fn missing(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         }
         Some(found) if context.expects_word("timestamptz") && !TYPES.contains(&previous.text) => {
             let ends_column = super::among(found.text, ", ) primary not unique default");
-            let kind = type_of(previous.text);
+            let kind = probable_type(previous.text);
             let mistake = Mistake::MissingBefore {
                 missing: kind.to_owned(),
                 before: found.text.to_owned(),
