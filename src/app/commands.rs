@@ -148,6 +148,7 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
         },
         Command::Kept => session.unsaved = false,
         Command::NotKept => session.unsaved = true,
+        Command::RestoreUnrepaired(text) => session.restore_unrepaired(text),
         Command::Copied(true) => {
             session.copied = true;
             session.unsaved = false;

@@ -7,6 +7,7 @@ pub mod command;
 pub mod cover;
 pub mod design_controls;
 pub mod design_text;
+pub mod earlier_design;
 pub mod examples;
 pub mod header;
 pub mod highlight;

@@ -7,6 +7,7 @@ use crate::app::core::history::History;
 use crate::app::core::session::{AddressChange, Tab};
 use crate::app::run_view::ViewContext;
 use crate::export::link::learning;
+use crate::language::without_secrets;
 
 /// Every feature follows the session, then the address does.
 pub(super) fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects: &mut Vec<Effect>) {
@@ -37,6 +38,7 @@ pub(super) fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects:
     if let Some(change) = change.or(shows_other.then_some(AddressChange::Push)) {
         let link = model.link();
         model.session.no_link = link.as_ref().err().cloned();
+        model.session.link_hides_secrets = without_secrets(&model.session.text) != *model.session.text;
         let link = link.unwrap_or_default();
         model.session.link = link.as_str().into();
         effects.push(match change {

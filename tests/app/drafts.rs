@@ -208,6 +208,7 @@ fn compared_answers_and_saved_scenarios_say_draft() {
     let kept = KeptScenario {
         key: 1,
         text: text.clone(),
+        unrepaired: None,
     };
     update(&mut later, SavedMessage::Answer(StorageAnswer::Listed(vec![kept])));
     update(&mut later, Command::Show(Some(Overlay::Picker)));

@@ -28,6 +28,14 @@ impl Storage for OwnScenarios {
         };
         true
     }
+
+    fn read_unrepaired(&self, _: KeptKey) -> Option<String> {
+        None
+    }
+
+    fn write_unrepaired(&mut self, _: KeptKey, text: Option<&str>) -> bool {
+        text.is_none()
+    }
 }
 
 const FIRST: &str = "7147834";
@@ -247,8 +255,19 @@ fn a_repaired_call_a_pasted_dump_and_a_doubted_request_open_as_stored() {
 }
 
 #[test]
+fn a_repaired_saga_a_web_hook_a_draft_and_an_outage_open_as_stored() {
+    let verdicts = open_each_as_stored("357e4ea/page", &[1, 2, 3, 4]);
+    assert_eq!(verdicts, ["healthy"; 4]);
+}
+
+#[test]
 fn a_reload_at_the_run_of_a_doubt_opens_the_text_behind_it_and_stores_no_copy() {
-    for (folder, only_in_run) in [("597a18e/page", "order by"), ("48f13aa/page", "lose request")] {
+    let runs = [
+        ("597a18e/page", "order by", &[1, 2, 3][..]),
+        ("48f13aa/page", "lose request", &[1, 2, 3]),
+        ("357e4ea/page", "down billing", &[1, 2, 3, 4]),
+    ];
+    for (folder, only_in_run, keys) in runs {
         let [fragment, text] =
             ["fragment", "text"].map(|key| stored(folder, "sessionStorage", &format!("behind-address.{key}")));
         let at_run = start_at(&format!("#{fragment}"));
@@ -261,7 +280,7 @@ fn a_reload_at_the_run_of_a_doubt_opens_the_text_behind_it_and_stores_no_copy() 
             }),
             ..at_run
         };
-        let storage = scenarios_with_keys(folder, &[1, 2, 3]);
+        let storage = scenarios_with_keys(folder, keys);
         let page = Page::open(&start, storage.clone());
         assert_eq!(*page.model.session.text, text, "{folder}");
         assert_eq!(page.storage, storage, "{folder}");

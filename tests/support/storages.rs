@@ -12,6 +12,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default)]
 pub struct Storages {
     pub scenarios: BTreeMap<KeptKey, String>,
+    pub unrepaired: BTreeMap<KeptKey, String>,
     /// The local storage refuses every text.
     pub is_full: bool,
     fragment: String,
@@ -33,6 +34,19 @@ impl Storage for Storages {
             Some(_) if self.is_full => return false,
             Some(text) => self.scenarios.insert(key, text.to_owned()),
             None => self.scenarios.remove(&key),
+        };
+        true
+    }
+
+    fn read_unrepaired(&self, key: KeptKey) -> Option<String> {
+        self.unrepaired.get(&key).cloned()
+    }
+
+    fn write_unrepaired(&mut self, key: KeptKey, text: Option<&str>) -> bool {
+        match text {
+            Some(_) if self.is_full => return false,
+            Some(text) => self.unrepaired.insert(key, text.to_owned()),
+            None => self.unrepaired.remove(&key),
         };
         true
     }

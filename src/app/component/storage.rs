@@ -20,6 +20,8 @@ const STEP: &str = "crashpoint.step.";
 const BEST: &str = "crashpoint.best.";
 /// Followed by the number of a scenario.
 const OWN: &str = "crashpoint.own.";
+/// Followed by the same number: the text of that scenario before its repair.
+const UNREPAIRED: &str = "crashpoint.unrepaired.";
 /// The two texts of an [`InvalidEdit`].
 const INVALID_EDIT: [&str; 2] = ["crashpoint.invalid-edit.before", "crashpoint.invalid-edit.text"];
 /// Keys of the session storage, which has room of its own.
@@ -101,6 +103,14 @@ impl Storage for LocalStorage {
 
     fn write(&mut self, key: KeptKey, text: Option<&str>) -> bool {
         browser::store(&format!("{OWN}{key}"), text)
+    }
+
+    fn read_unrepaired(&self, key: KeptKey) -> Option<String> {
+        browser::stored(&format!("{UNREPAIRED}{key}"))
+    }
+
+    fn write_unrepaired(&mut self, key: KeptKey, text: Option<&str>) -> bool {
+        browser::store(&format!("{UNREPAIRED}{key}"), text)
     }
 }
 

@@ -120,6 +120,8 @@ pub enum Command {
     Kept,
     /// The storage has refused the open text.
     NotKept,
+    /// The open scenario was stored with this design before its repair.
+    RestoreUnrepaired(Rc<str>),
     /// The browser copied the link (or could not).
     Copied(bool),
     /// The scenario or its faults have changed: write the link to the address bar.

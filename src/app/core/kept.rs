@@ -15,6 +15,8 @@ pub type DocumentId = u32;
 pub struct KeptScenario {
     pub key: KeptKey,
     pub text: Rc<str>,
+    /// The design before its repair, for the review.
+    pub unrepaired: Option<Rc<str>>,
 }
 
 /// An edit with errors, as release 7147834 stored it beside its kept scenario. It is only read.
@@ -25,7 +27,7 @@ pub struct InvalidEdit {
     pub text: Rc<str>,
 }
 
-/// The reader's text while the address does not hold it: no link can, it has a password, or a run that was made from it is on show.
+/// The reader's text while the address does not hold it: no link can, it has a secret, or a run that was made from it is on show.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TextBehindAddress {
     /// Without `#`. A reload of this address opens the text.
@@ -43,6 +45,7 @@ pub enum StorageRequest {
         document: Option<DocumentId>,
         before: Option<KeptScenario>,
         text: Rc<str>,
+        unrepaired: Option<Rc<str>>,
     },
     /// Adds texts that are not kept yet.
     Add(Vec<Rc<str>>),
@@ -75,22 +78,31 @@ pub trait Storage {
 
     /// Writes or, with `None`, removes a text. Returns false if the storage refuses it.
     fn write(&mut self, key: KeptKey, text: Option<&str>) -> bool;
+
+    fn read_unrepaired(&self, key: KeptKey) -> Option<String>;
+
+    fn write_unrepaired(&mut self, key: KeptKey, text: Option<&str>) -> bool;
 }
 
 pub fn answer(storage: &mut impl Storage, request: StorageRequest) -> StorageAnswer {
     match request {
         StorageRequest::List => StorageAnswer::Listed(list(storage)),
-        StorageRequest::Write { document, before, text } => {
+        StorageRequest::Write {
+            document,
+            before,
+            text,
+            unrepaired,
+        } => {
             let stored = before.as_ref().and_then(|before| storage.read(before.key));
             let own = before.filter(|before| stored.as_deref() == Some(&*before.text));
             let is_copy = own.is_none() && stored.is_some();
             let key = own.map_or_else(|| free_key(storage), |own| own.key);
-            if !storage.write(key, Some(&text)) {
+            if !write(storage, key, Some(&text), unrepaired.as_deref()) {
                 return StorageAnswer::Refused;
             }
             StorageAnswer::Written {
                 document,
-                kept: KeptScenario { key, text },
+                kept: KeptScenario { key, text, unrepaired },
                 is_copy,
             }
         }
@@ -101,7 +113,7 @@ pub fn answer(storage: &mut impl Storage, request: StorageRequest) -> StorageAns
                     continue;
                 }
                 let key = free_key(storage);
-                if !storage.write(key, Some(&text)) {
+                if !write(storage, key, Some(&text), None) {
                     return StorageAnswer::NotAdded(text);
                 }
                 known.push(text);
@@ -109,19 +121,31 @@ pub fn answer(storage: &mut impl Storage, request: StorageRequest) -> StorageAns
             StorageAnswer::Listed(list(storage))
         }
         StorageRequest::Restore(kept)
-            if storage.read(kept.key).is_none() && storage.write(kept.key, Some(&kept.text)) =>
+            if storage.read(kept.key).is_none()
+                && write(storage, kept.key, Some(&kept.text), kept.unrepaired.as_deref()) =>
         {
             StorageAnswer::Listed(list(storage))
         }
         StorageRequest::Restore(kept) => answer(storage, StorageRequest::Add(vec![kept.text])),
         StorageRequest::Remove(kept) => {
             let is_known = storage.read(kept.key).as_deref() == Some(&*kept.text);
-            if is_known && !storage.write(kept.key, None) {
+            if is_known && !write(storage, kept.key, None, None) {
                 return StorageAnswer::Refused;
             }
             StorageAnswer::Listed(list(storage))
         }
     }
+}
+
+/// The reader's text comes first: if there is no room for the earlier design as well, the scenario is kept without one.
+fn write(storage: &mut impl Storage, key: KeptKey, text: Option<&str>, unrepaired: Option<&str>) -> bool {
+    if !storage.write(key, text) {
+        return false;
+    }
+    if !storage.write_unrepaired(key, unrepaired) {
+        storage.write_unrepaired(key, None);
+    }
+    true
 }
 
 fn list(storage: &impl Storage) -> Vec<KeptScenario> {
@@ -131,6 +155,7 @@ fn list(storage: &impl Storage) -> Vec<KeptScenario> {
         Some(KeptScenario {
             key,
             text: storage.read(key)?.into(),
+            unrepaired: storage.read_unrepaired(key).map(Rc::from),
         })
     };
     keys.into_iter().filter_map(read).collect()

@@ -19,6 +19,10 @@ impl Revision {
         }
     }
 
+    pub(crate) fn has(&self, text: &str) -> bool {
+        same_design(&self.before, text) || self.ends_with(text)
+    }
+
     pub(crate) fn ends_with(&self, text: &str) -> bool {
         same_design(&self.after, text)
     }

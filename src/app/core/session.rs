@@ -82,6 +82,8 @@ pub struct Session {
     pub link: Rc<str>,
     /// The reason for an empty `link`.
     pub no_link: Option<crate::export::link::LinkError>,
+    /// The link has stand-ins for secrets of the text.
+    pub link_hides_secrets: bool,
     pub copied: bool,
     /// Public address of the page, without a fragment; empty outside of a browser.
     pub page: Rc<str>,
@@ -144,6 +146,7 @@ impl Session {
             overlay: None,
             link: "".into(),
             no_link: None,
+            link_hides_secrets: false,
             copied: false,
             page: "".into(),
             has_plain_pages: false,

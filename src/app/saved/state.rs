@@ -4,6 +4,7 @@ use super::look::Looks;
 use super::replacement::{is_emptied, is_other_scenario};
 use crate::app::core::command::{Command, Effect, Opening, Preference};
 use crate::app::core::design_text::same_design;
+use crate::app::core::earlier_design::earlier_text;
 use crate::app::core::kept::{
     DocumentId, InvalidEdit, KeptKey, KeptScenario, StorageAnswer, StorageRequest, TextBehindAddress,
 };
@@ -11,7 +12,6 @@ use crate::app::core::presets::{self, PresetSummary};
 use crate::app::core::session::{NoticeKind, Overlay, Session, StartOptions};
 use crate::base::texts::Language;
 use crate::export::title::Title;
-use crate::language::without_passwords;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -150,7 +150,17 @@ impl SavedState {
             commands.push(Command::Kept);
         }
         commands.extend(self.remember_refused_edit(session));
+        commands.extend(self.unrepaired_of_opened(session).map(Command::RestoreUnrepaired));
         commands
+    }
+
+    /// The stored design before the repair of a scenario that has just been opened.
+    fn unrepaired_of_opened(&self, session: &Session) -> Option<Rc<str>> {
+        let kept = self.documents.get(&session.document)?.kept.as_ref()?;
+        let is_as_opened = session.opened.as_ref() == Some(&kept.text) && session.text == kept.text;
+        kept.unrepaired
+            .clone()
+            .filter(|unrepaired| is_as_opened && *unrepaired != kept.text)
     }
 
     /// The tab remembers the open text for as long as the storage refuses it.
@@ -174,7 +184,7 @@ impl SavedState {
             true => &document.last,
             false => &session.text,
         };
-        let is_in_address = session.no_link.is_none() && *text == session.text && without_passwords(text) == **text;
+        let is_in_address = session.no_link.is_none() && *text == session.text && !session.link_hides_secrets;
         let behind = (!is_in_address).then(|| TextBehindAddress {
             fragment: session.link.clone(),
             text: text.clone(),
@@ -252,6 +262,11 @@ impl SavedState {
             document: Some(session.document),
             before: document.kept.clone(),
             text: text.clone(),
+            unrepaired: session
+                .revision
+                .as_ref()
+                .and_then(|_| earlier_text(session))
+                .map(Rc::from),
         })
     }
 

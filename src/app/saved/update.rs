@@ -167,5 +167,6 @@ fn rename(state: &SavedState, key: KeptKey, title: &str, session: &Session) -> V
         document: None,
         before: Some(saved.kept.clone()),
         text: header::with_title(&saved.kept.text, title, session.language).into(),
+        unrepaired: saved.kept.unrepaired.clone(),
     })]
 }

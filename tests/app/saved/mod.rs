@@ -3,6 +3,7 @@
 mod full_storage;
 pub mod looking;
 mod nothing_lost;
+mod unrepaired;
 
 use super::*;
 use crashpoint::app::core::kept::{self, KeptKey, Storage, StorageRequest};
@@ -38,6 +39,14 @@ impl Storage for Browser {
             Some(_) => false,
             None => self.texts.remove(&key).is_some(),
         }
+    }
+
+    fn read_unrepaired(&self, _: KeptKey) -> Option<String> {
+        None
+    }
+
+    fn write_unrepaired(&mut self, _: KeptKey, text: Option<&str>) -> bool {
+        text.is_none()
     }
 }
 

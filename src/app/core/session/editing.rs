@@ -103,7 +103,7 @@ impl Session {
 
     fn open_document(&mut self, text: Rc<str>) {
         self.forget_notices_of_openings();
-        self.begin_document();
+        self.begin_document(&text);
         self.unsaved = false;
         self.put_head(None);
         self.playing = false;
@@ -118,7 +118,7 @@ impl Session {
         self.forget_notices_of_openings();
         if *text != *self.text {
             self.history.push(self.entry());
-            self.begin_document();
+            self.begin_document(text);
             self.selected = None;
             self.load(text.into());
             self.linked_document = Some(self.document);
@@ -147,10 +147,15 @@ impl Session {
         self.notices.retain(|notice| !is_over(&notice.kind));
     }
 
-    fn begin_document(&mut self) {
+    fn begin_document(&mut self, text: &str) {
         self.document = self.next_document;
         self.next_document += 1;
-        (self.opened, self.revision, self.cover) = (None, None, Cover::Nothing);
+        (self.opened, self.cover) = (None, Cover::Nothing);
+        // *Compare* opens the designs before and after a repair in turn.
+        let is_compared = self.is_comparing && self.revision.as_ref().is_some_and(|revision| revision.has(text));
+        if !is_compared {
+            self.revision = None;
+        }
         // If the new text has errors, the run of another program must not pass for its last valid one.
         if let Ok(empty) = LoadedScenario::of(NOTHING_LOADED.into(), EVENTS_AT_ONCE) {
             (self.loaded, self.long_run) = (Rc::new(empty), None);
@@ -238,6 +243,13 @@ impl Session {
         let revision = Revision::after(self.revision.as_deref(), &self.text, text.clone());
         self.edit(text);
         (self.revision, self.is_program_unread) = (Some(Rc::new(revision)), true);
+    }
+
+    /// Lets the open text count as made from this one.
+    pub fn restore_unrepaired(&mut self, before: Rc<str>) {
+        self.opened = Some(before.clone());
+        let after = self.text.clone();
+        self.revision = Some(Rc::new(Revision { before, after }));
     }
 
     /// Changes a value by a key. Changes in one line are one step that can be undone.
