@@ -3,6 +3,7 @@
 pub(super) mod consumer;
 pub(super) mod editable;
 pub(super) mod facts;
+pub(super) mod field_types;
 pub(super) mod handler;
 pub(super) mod message_ids;
 pub(super) mod outbox;

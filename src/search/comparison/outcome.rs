@@ -259,9 +259,11 @@ fn compared_columns(relation: Relation, usual: &[OutcomeEntry], found: &[Outcome
 fn projected(entries: &[OutcomeEntry], columns: &Rc<[Name]>) -> Vec<OutcomeEntry> {
     let mut projected = Vec::new();
     for entry in entries {
-        let values = columns
-            .iter()
-            .map(|name| entry.compared.get(name).cloned().unwrap_or(Value::Null));
+        let values = columns.iter().map(|name| {
+            let value = entry.compared.get(name).cloned().unwrap_or(Value::Null);
+            // 100 is the same amount after a column has made it 100.00.
+            value.as_decimal().map_or(value, Value::Numeric)
+        });
         projected.push(OutcomeEntry {
             compared: Row::new(Rc::clone(columns), values.collect()),
             row: entry.row.clone(),

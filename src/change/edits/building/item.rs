@@ -31,7 +31,7 @@ pub(super) struct ItemKey {
     pub pairing: Pairing,
     /// The name and the type of a new column for the same value.
     pub new_column: String,
-    pub new_type: &'static str,
+    pub new_type: String,
 }
 
 impl Item {
@@ -119,7 +119,7 @@ impl Item {
             },
             new_type: pairing
                 .type_in_json()
-                .unwrap_or_else(|| editable.type_in(&[relation], pairing.column())),
+                .map_or_else(|| editable.type_in(relation, pairing.column()), str::to_owned),
             pairing,
         };
         let mut found = pairings(editable.scenario, end, relation, self.relation, &self.column);
@@ -192,7 +192,7 @@ impl ItemKey {
 
     /// A table with a row for each effect. It has no key on the item, so it takes a duplicate.
     pub fn table(&self, name: &str) -> String {
-        let (column, kind) = (&self.new_column, self.new_type);
+        let (column, kind) = (&self.new_column, &self.new_type);
         format!("table {name} (id serial primary key, {column} {kind} not null)")
     }
 

@@ -23,7 +23,7 @@ pub(crate) struct OutboxTable {
     /// The service that sends its rows.
     pub relay: String,
     /// Each queue, topic or called party, with the name and the SQL type of each field.
-    pub targets: Vec<(String, Vec<(String, &'static str)>)>,
+    pub targets: Vec<(String, Vec<(String, String)>)>,
     /// Its relay marks a row before it sends it, and so loses what it would otherwise repeat.
     pub marks_first: bool,
 }
@@ -55,7 +55,8 @@ pub(super) fn is_inbox(outline: &Outline<'_>, declaration: &Block<'_>) -> bool {
 fn outbox_table(editable: &Editable<'_>, outbox: &Outbox<'_>) -> OutboxTable {
     let relay = outbox.relay();
     let target = |request: Request| {
-        let typed = |(name, _): &(String, String)| (name.clone(), editable.field_type(&request.target, name));
+        let typed =
+            |(name, _): &(String, String)| (name.clone(), editable.deployed_type(&request.target, name, outbox.name));
         (request.target.clone(), request.fields.iter().map(typed).collect())
     };
     let requests = relay

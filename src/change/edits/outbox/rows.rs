@@ -52,7 +52,7 @@ pub(super) struct Row<'d> {
 /// A field of a message or call, or an argument of a handler.
 struct Field<'d> {
     name: &'d str,
-    kind: &'static str,
+    kind: String,
     value: &'d [Word<'d>],
 }
 
@@ -96,7 +96,7 @@ impl<'d> Rows<'d> {
             let field = format!("{} . {name}", relay.row);
             self.columns.push(Column {
                 name: name.to_owned(),
-                kind: item.get(1)?.text.to_lowercase().replace("integer", "int"),
+                kind: declared_type(item)?,
                 is_new: false,
                 is_sent: relay.sends.iter().any(|send| action(send).has(&field)) && !item.has("serial"),
                 is_unique: item.has("primary key") || item.has("unique") || keys.iter().any(|key| key.has(name)),
@@ -161,7 +161,7 @@ impl<'d> Rows<'d> {
         if self.columns.iter().all(|column| column.name != name) {
             self.columns.push(Column {
                 name: name.clone(),
-                kind: field.kind.to_owned(),
+                kind: field.kind.clone(),
                 is_new: true,
                 is_sent: true,
                 is_unique: false,
@@ -261,6 +261,16 @@ impl<'d> Rows<'d> {
         }
         values
     }
+}
+
+/// The type in the declaration of a column, as an edit writes it: `int`, `numeric(10,2)`, `text[]`.
+fn declared_type(column: &[Word<'_>]) -> Option<String> {
+    let (name, rest) = column.get(1..)?.split_first()?;
+    let details = rest
+        .iter()
+        .take_while(|word| !word.text.starts_with(char::is_alphabetic));
+    let written = String::from_iter([name].into_iter().chain(details).map(|word| word.text));
+    Some(written.to_lowercase().replace("integer", "int"))
 }
 
 /// The arguments of a service have the names that its handler gives them.

@@ -3,12 +3,12 @@
 use super::facts::{BlockFacts, StepFacts};
 use super::words::{encloses, inlined};
 use crate::base::limits::REPAIR_EVENTS;
-use crate::base::value::Value;
 use crate::engine::simulation::{Trace, World, end_of, run};
 use crate::language::outline::{Block, Body, Outline, Splice, Word, Words};
 use crate::language::parse_if_valid;
 use crate::model::program::part::Part;
-use crate::model::program::{QueueSchema, Relation, Scenario};
+use crate::model::program::value_flow::Assignments;
+use crate::model::program::{QueueSchema, Scenario};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::ops::Deref;
@@ -20,6 +20,7 @@ pub struct Editable<'t> {
     end: OnceCell<World>,
     /// The events of that run, which few edits need.
     trace: OnceCell<Trace>,
+    assignments: OnceCell<Assignments>,
     pub(crate) facts: Vec<BlockFacts<'t>>,
     /// For each line its steps, as indices into `facts` and their steps. Log rows are left out: they decide no edit.
     steps: BTreeMap<u32, Vec<(usize, usize)>>,
@@ -45,6 +46,7 @@ impl<'t> Editable<'t> {
             scenario,
             end: OnceCell::new(),
             trace: OnceCell::new(),
+            assignments: OnceCell::new(),
             facts,
         }
     }
@@ -213,33 +215,8 @@ impl<'t> Editable<'t> {
             .get_or_init(|| run(&self.scenario.program, &[], REPAIR_EVENTS))
     }
 
-    /// The type of a column for a field that is sent to a queue, topic or outside party. Variables have no declared types, so it is that
-    /// of the first value in the run without faults.
-    pub fn field_type(&self, target: &str, field: &str) -> &'static str {
-        let program = &self.scenario.program;
-        let topics = program.topics.iter().filter(|topic| *topic.name == *target);
-        let subscribed = topics
-            .flat_map(|topic| &topic.queues)
-            .map(|queue| Relation::Queue(*queue));
-        let is_target = |relation: &Relation| {
-            matches!(relation, Relation::Queue(_) | Relation::Outside(_))
-                && program.short_relation_name(*relation) == target
-        };
-        let relations = Vec::from_iter(program.relations().filter(is_target).chain(subscribed));
-        // That run may never take the branch of the request, and still have such a field elsewhere.
-        let elsewhere = || self.first_value(&Vec::from_iter(program.relations()), field);
-        column_type(self.first_value(&relations, field).or_else(elsewhere))
-    }
-
-    /// The same for a column of these relations.
-    pub(crate) fn type_in(&self, relations: &[Relation], field: &str) -> &'static str {
-        column_type(self.first_value(relations, field))
-    }
-
-    fn first_value(&self, relations: &[Relation], field: &str) -> Option<&Value> {
-        let facts = relations.iter().flat_map(|relation| self.end().facts(*relation).iter());
-        let mut values = facts.filter_map(|fact| fact.row.get(field));
-        values.find(|value| **value != Value::Null)
+    pub(crate) fn assignments(&self) -> &Assignments {
+        self.assignments.get_or_init(|| Assignments::of(&self.scenario.program))
     }
 
     /// Returns the name, with a number appended if a declaration or table already uses it.
@@ -247,19 +224,6 @@ impl<'t> Editable<'t> {
         let tables = self.declared("database").flat_map(tables).map(|(name, _)| name);
         let used: Vec<&str> = self.blocks.iter().map(Block::name).chain(tables).collect();
         free(name, |name| used.iter().any(|used| used.eq_ignore_ascii_case(name)))
-    }
-}
-
-/// The type of a column that holds this value.
-pub(super) fn column_type(value: Option<&Value>) -> &'static str {
-    match value {
-        Some(Value::Int(number)) if i32::try_from(*number).is_ok() => "int",
-        Some(Value::Int(_)) => "bigint",
-        Some(Value::Bool(_)) => "boolean",
-        Some(Value::Time(_)) => "timestamptz",
-        Some(Value::Interval(_)) => "interval",
-        Some(Value::Numeric(_)) => "numeric",
-        _ => "text",
     }
 }
 

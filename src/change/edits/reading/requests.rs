@@ -1,14 +1,14 @@
 //! The requests that can go through an outbox: messages, calls of outside parties, and calls of services whose result nothing reads.
 
-use super::editable::name_before_columns;
-use super::editable::{Editable, column_type};
+use super::editable::{Editable, name_before_columns};
 use super::facts::StepFacts;
+use super::field_types::FieldSample;
 use super::words::{action, does, is_inline, lines_of, mentions, name, variable};
-use crate::base::value::Value;
 use crate::engine::simulation::trace::EventKind;
 use crate::language::outline::Word;
 use crate::language::outline::{Block, Body, Statement, StatementKind, Words};
 use crate::model::program::Request;
+use crate::model::program::value_flow::Holder;
 
 /// Steps of a handler at which its arguments are looked up. Each costs a part of a run.
 const LOOKUPS_MAX: usize = 8;
@@ -89,18 +89,22 @@ pub fn parameters<'d>(handler: &Block<'d>) -> Vec<&'d str> {
     items.into_iter().map(|item| item[0].text).collect()
 }
 
-/// The type of a column for an argument of a handler: that of its first value in the run without faults.
-pub fn argument_type(editable: &Editable<'_>, handler: &Block<'_>, parameter: &str) -> &'static str {
+/// The type of a new column for an argument of a handler.
+pub fn argument_type(editable: &Editable<'_>, handler: &Block<'_>, parameter: &str) -> String {
     let (trace, lines) = (editable.trace(), editable.lines_run_by(handler));
     let steps = (0..).zip(&trace.events).filter_map(|(number, event)| match event.kind {
         EventKind::Step { line, .. } if lines.iter().any(|other| other.line == line) => Some((number, event.instance?)),
         _ => None,
     });
-    let value: Option<Value> = steps.take(LOOKUPS_MAX).find_map(|(event, instance)| {
+    let sample = steps.take(LOOKUPS_MAX).find_map(|(event, instance)| {
         let mut variables = trace.world_at(event).variables(&trace.program, instance).into_iter();
-        variables.find_map(|(name, value)| (*name == *parameter).then_some(value))
+        let (name, value) = variables.find(|(name, _)| **name == *parameter)?;
+        let (number, service, _) = trace.program.process(instance)?;
+        let (slot, _) = (0..).zip(&service.local_names).find(|(_, local)| **local == name)?;
+        let origins = editable.assignments().origins_of(Holder::Local(number, slot));
+        Some(FieldSample { name, value, origins })
     });
-    column_type(value.as_ref())
+    sample.map_or_else(|| "text".to_owned(), |sample| sample.column_type(editable))
 }
 
 fn is_result_read(editable: &Editable<'_>, call: &Block<'_>) -> bool {

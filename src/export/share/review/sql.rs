@@ -31,7 +31,8 @@ pub(super) fn part(tables: &[DatabaseStorage], language: Language) -> Option<Par
 fn outbox(table: &OutboxTable, language: Language) -> String {
     let name = identifier(&table.name);
     let inserts = String::from_iter(table.targets.iter().map(|(target, fields)| {
-        let field = |(number, (field, kind)): (u32, &(String, &str))| format!("{}, ${number}::{kind}", literal(field));
+        let field =
+            |(number, (field, kind)): (u32, &(String, String))| format!("{}, ${number}::{kind}", literal(field));
         let fields = Vec::from_iter((1..).zip(fields).map(field)).join(", ");
         let target = literal(target);
         format!("insert into {name} (target, payload)\nvalues ({target}, jsonb_build_object({fields}));\n")

@@ -59,8 +59,11 @@ impl Assignments {
 
     /// `path` has the keys of a field within the JSON of the column.
     pub fn origins(&self, program: &Program, relation: Relation, column: &Name, path: &[Name]) -> Origins {
-        let field = path.iter().fold(holder_of(program, relation, column), field_of);
-        let mut holders = self.ways_to(vec![field]);
+        self.origins_of(path.iter().fold(holder_of(program, relation, column), field_of))
+    }
+
+    pub fn origins_of(&self, holder: Holder) -> Origins {
+        let mut holders = self.ways_to(vec![holder]);
         let is_counted = holders.iter().any(|holder| self.counters.contains(holder));
         let is_written_out = !is_counted && holders.iter().any(|holder| self.is_written_out(holder));
         holders.retain(is_place);
