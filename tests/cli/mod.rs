@@ -11,6 +11,7 @@ mod long_runs;
 pub(crate) mod open;
 mod repairs;
 mod share;
+mod silent;
 mod site;
 mod sweeps;
 mod waits;

@@ -4,9 +4,6 @@ use super::diagram_lines::says_skip;
 use super::documents::{Found, LeftOut, SourceFile};
 use crate::language::input::{FencedBlock, strays};
 
-const OTHER_LANGUAGE: &str = "This block begins with `scenario`, but is marked as another language, so it is left out. \
-    To check it, mark it as `crashpoint`.";
-
 const UNCLOSED: &str = "this block is not closed. End it with the same line that begins it.";
 
 const LOOSE: &str = "this scenario stands in no block, so its end is not known. \
@@ -25,20 +22,6 @@ pub fn scenarios(file: &SourceFile, text: &str, blocks: &[FencedBlock]) -> Vec<F
         .filter(|block| block.is_scenario())
         .flat_map(read)
         .collect()
-}
-
-/// Names the blocks that begin like a scenario and are marked as another language.
-pub fn of_other_languages(file: &SourceFile, blocks: &[FencedBlock]) -> Vec<Found> {
-    let others = blocks
-        .iter()
-        .filter(|block| block.begins_with_scenario() && !block.is_scenario());
-    let named = |block: &FencedBlock| {
-        [
-            file.note(block.line, OTHER_LANGUAGE.to_owned()),
-            file.left_out(LeftOut::OtherLanguage),
-        ]
-    };
-    others.flat_map(named).collect()
 }
 
 /// Reports each scenario that stands in no block, such as one that is only indented.

@@ -7,7 +7,7 @@ use super::problem::ExaminedScenario;
 use crate::cli::doubts::CRASH_POINTS;
 
 /// The names of each reason to leave something out, for one and for several.
-const REASONS: [(LeftOut, [&str; 2]); 6] = [
+const REASONS: [(LeftOut, [&str; 2]); 5] = [
     (LeftOut::Skipped, ["skipped diagram", "skipped diagrams"]),
     (LeftOut::SkippedBlock, ["skipped block", "skipped blocks"]),
     (
@@ -17,10 +17,6 @@ const REASONS: [(LeftOut, [&str; 2]); 6] = [
     (
         LeftOut::StoresNothing,
         ["diagram that stores nothing", "diagrams that store nothing"],
-    ),
-    (
-        LeftOut::OtherLanguage,
-        ["block of another language", "blocks of other languages"],
     ),
     (LeftOut::Lines, ["diagram in part", "diagrams in part"]),
 ];

@@ -37,7 +37,6 @@ pub enum LeftOut {
     StoresNothing,
     OtherKind,
     SkippedBlock,
-    OtherLanguage,
     /// Some lines of a diagram that is checked.
     Lines,
 }

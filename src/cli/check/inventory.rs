@@ -45,12 +45,7 @@ impl Inventory {
                 let is_named = choice.is_named && named.contains(&name);
                 let found = read_file(file, DiagramChoice { is_named, ..choice });
                 inventory.has_closed_path |= matches!(found[..], [Found::Unread(..)]) && file.is_closed();
-                let counts = |found: &Found| {
-                    !matches!(
-                        found,
-                        Found::Note(..) | Found::LeftOut(_, LeftOut::OtherKind | LeftOut::OtherLanguage)
-                    )
-                };
+                let counts = |found: &Found| !matches!(found, Found::Note(..) | Found::LeftOut(_, LeftOut::OtherKind));
                 is_empty &= !found.iter().any(counts);
                 if seen.insert(name) {
                     inventory.found.extend(found);
@@ -152,7 +147,6 @@ fn of_document(file: &SourceFile, text: &str, kind: FileKind, choice: DiagramCho
     }
     let mut found = blocks::scenarios(file, &text, &all);
     found.extend(diagrams::of_prose(file, &text, &fenced, choice));
-    found.extend(blocks::of_other_languages(file, &all));
     if kind != FileKind::StandardInput || !found.is_empty() {
         found.extend(blocks::loose_scenarios(file, &text, &all));
     }

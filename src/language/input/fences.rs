@@ -2,7 +2,7 @@
 //!
 //! Unlike CommonMark it takes a fence at any indentation, as MkDocs and MDX do.
 
-use super::headings::begins_with_scenario;
+use super::headings::{begins_with_scenario, has_declaration};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FencedBlock {
@@ -22,10 +22,10 @@ impl FencedBlock {
         matches!(&*self.notation, "crashpoint" | "crash")
     }
 
-    /// True also for plain text that begins with `scenario`.
+    /// True also for a block that begins with `scenario`. In one of another language, a declaration must follow.
     pub fn is_scenario(&self) -> bool {
         let is_text = matches!(&*self.notation, "" | "text" | "txt" | "plain" | "plaintext" | "none");
-        self.is_marked_scenario() || is_text && self.begins_with_scenario()
+        self.is_marked_scenario() || self.begins_with_scenario() && (is_text || has_declaration(&self.text))
     }
 
     pub fn begins_with_scenario(&self) -> bool {

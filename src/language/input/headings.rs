@@ -16,6 +16,12 @@ pub(super) fn begins_with_scenario(text: &str) -> bool {
     first.and_then(words_after_keyword).is_some()
 }
 
+/// True if a line declares a party, as `service Shop` does. YAML and Gherkin have a colon behind such a word.
+pub(super) fn has_declaration(text: &str) -> bool {
+    let mut first_words = text.lines().filter_map(|line| line.split_whitespace().next());
+    first_words.any(|word| ["database", "broker", "outside", "service"].contains(&&*word.to_ascii_lowercase()))
+}
+
 /// Returns the number of words after `scenario`; `None` for other lines. Gherkin, RSpec and assignments begin with that word, too.
 fn words_after_keyword(line: &str) -> Option<usize> {
     let code = line.split_once("--").map_or(line, |(code, _comment)| code);

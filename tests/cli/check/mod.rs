@@ -366,25 +366,14 @@ fn a_sequence_diagram_is_reported_at_the_arrow_before_the_crash() {
 }
 
 #[test]
-fn a_block_of_another_language_that_begins_with_scenario_is_named() {
+fn a_block_of_another_language_is_checked_if_it_declares_a_party() {
     let folder = Folder::new("unmarked");
-    folder.write("docs/answer.md", format!("Here it is:\n\n```sql\n{BROKEN}```\n"));
-    folder.write("docs/bare.md", format!("```yaml\n{BROKEN}```\n"));
-    let alone = folder.check("docs");
-    let beside_a_design = folder.write("docs/order.crash", REPAIRED).check("docs");
+    folder.write("docs/order.crash", REPAIRED);
+    folder.write("docs/test.md", "```ruby\nscenario checkout\n  visit '/'\n```\n");
+    assert_eq!(folder.check("docs").0, 0);
 
-    assert_eq!((alone.0, beside_a_design.0), (2, 0));
-    assert!(
-        beside_a_design
-            .2
-            .contains("Left out: 2 blocks of other languages (docs/answer.md, docs/bare.md)")
-    );
-    for notes in [alone.2, beside_a_design.2] {
-        for place in ["answer.md:3:1", "bare.md:1:1"] {
-            let note = format!("{place}: note: This block begins with `scenario`, but is marked as");
-            assert!(notes.contains(&note), "{notes}");
-        }
-    }
+    folder.write("docs/answer.md", format!("Here it is:\n\n```sql\n{BROKEN}```\n"));
+    assert_eq!(folder.check("docs").0, 1);
 }
 
 #[test]

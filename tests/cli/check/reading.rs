@@ -25,6 +25,8 @@ fn a_block_that_begins_with_scenario_is_checked() {
     for (name, text, line) in [
         ("bare.md", "SCENARIO\n", 8),
         ("unmarked.md", "```\nSCENARIO\n```\n", 9),
+        ("sql.md", "```sql\nSCENARIO\n```\n", 9),
+        ("yaml.adoc", "[source,yaml]\n----\nSCENARIO\n----\n", 10),
         ("tildes.md", "# Orders\n\n~~~ txt\nSCENARIO\n~~~\n", 11),
         (
             "titled.adoc",
@@ -60,12 +62,6 @@ fn a_block_that_is_passed_over_is_named() {
             "above.adoc",
             "// crashpoint: skip\n[source]\n----\nSCENARIO\n----\n",
             "1 skipped block",
-        ),
-        ("sql.md", "```sql\nSCENARIO\n```\n", "1 block of another language"),
-        (
-            "yaml.adoc",
-            "[source,yaml]\n----\nSCENARIO\n----\n",
-            "1 block of another language",
         ),
     ] {
         let (status, printed) = checked(name, text, &[]);
