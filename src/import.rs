@@ -74,7 +74,8 @@ pub use tables::tables;
 pub(crate) use tables::translated_tables;
 
 use crate::language::without_passwords;
-use outcome::judged;
+use outcome::{empty, judged, readable};
+use table::slips::Slip;
 
 /// A scenario from a diagram.
 #[derive(Clone, Debug)]
@@ -194,9 +195,14 @@ pub fn import_text(text: &str, diagram: usize, answers: &ImportAnswers, keeps_va
 }
 
 impl Import {
-    /// A scenario that leaves nothing open.
+    /// A scenario that leaves nothing open. If it cannot be read, the table has that error.
     fn plain(text: String) -> Import {
-        let (text, outcome) = judged(text);
+        let mut table = Table::default();
+        let (text, scenario) = readable(text).unwrap_or_else(|unreadable| {
+            table.errors.push(Slip::NoScenario(unreadable.error).at(1));
+            empty()
+        });
+        let (text, outcome) = judged(text, scenario);
         Import {
             text,
             outcome,
@@ -206,7 +212,7 @@ impl Import {
             readings: Vec::new(),
             unread: Vec::new(),
             stores_something: true,
-            table: Table::default(),
+            table,
         }
     }
 }

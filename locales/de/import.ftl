@@ -117,6 +117,7 @@ slip-near-answer = Diese Antwort ist unbekannt. Meinst du „{ $answer }“?
 slip-promise-form = Ein Versprechen lautet „promise WIRKUNG exactly once for each URSACHE“. Andere Mengen: at least once, at most once; ohne Ursache: never left, never stuck, any number of times.
 slip-no-effect = Dieses Versprechen passt nicht zum Diagramm, oder seine Wirkung hat schon eines. Es gibt diese Namen: { $names }.
 slip-missing = Diese Zeile eines bestätigten Diagramms hat keinen „crashpoint:“-Kommentar. Schreib einen darüber oder lass `crashpoint import --annotate` einen vorschlagen.
+slip-no-scenario = Diese Datei ergibt kein gültiges Szenario: { $reason } Importiere einen kleineren Teil davon.
 slip-refused = Diese Zeile ergibt keine gültige Anweisung. Ändere ihre Bedeutung oder schreib das Design als Szenario.
 draft-in-memory = eine Queue oder ein Speicher im Arbeitsspeicher, den ein Absturz leert
 draft-sweeper = ein Job, der verwaiste Reservierungen wieder freigibt

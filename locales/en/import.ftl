@@ -121,6 +121,7 @@ slip-near-answer = This answer is not known. Did you mean “{ $answer }”?
 slip-promise-form = A promise reads “promise EFFECT exactly once for each CAUSE”. Other amounts: at least once, at most once; without a cause: never left, never stuck, any number of times.
 slip-no-effect = This promise does not fit the diagram, or its effect has a promise already. The names are: { $names }.
 slip-missing = This line of a confirmed diagram has no “crashpoint:” comment. Write one above it, or let `crashpoint import --annotate` propose one.
+slip-no-scenario = This file gives no valid scenario: { $reason } Import a smaller part of it.
 slip-refused = This line gives no valid statement. Change its meaning, or write the design as a scenario.
 draft-in-memory = a queue or store in memory, which a crash empties
 draft-sweeper = a sweeper that hands stale claims back

@@ -130,5 +130,6 @@ pub(crate) fn program(diagram: &Diagram) -> String {
         return exact.text;
     }
     let reading = Reading::of(diagram, &ImportAnswers::new());
-    super::outcome::readable(reading.scenario(&reading.answers).0).0
+    let read = super::outcome::readable(reading.scenario(&reading.answers).0);
+    read.map_or_else(|unreadable| unreadable.text, |(text, _)| text)
 }

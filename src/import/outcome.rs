@@ -4,10 +4,11 @@ use crate::base::limits::IMPORT_EVENTS;
 use crate::base::sorting::SharedSort;
 use crate::engine::simulation::end_of;
 use crate::judge::verdict::Verdict;
-use crate::language::{self, FixAction};
+use crate::language::{self, Diagnostic, FixAction, Problem};
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use crate::search::{CheckLimits, CheckOptions, CrashSweep, DesignCheck, Doubt};
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Result of a crash at each crash point of a scenario.
@@ -28,8 +29,7 @@ pub struct ImportOutcome {
 }
 
 /// Tries a crash at every crash point, and adds the one that shows the verdict.
-pub(super) fn judged(text: String) -> (String, ImportOutcome) {
-    let (text, scenario) = readable(text);
+pub(super) fn judged(text: String, scenario: Scenario) -> (String, ImportOutcome) {
     let limits = CheckLimits {
         work_max: WORK_MAX / weight(&scenario) as u64,
         ..CheckLimits::events(IMPORT_EVENTS)
@@ -62,7 +62,7 @@ fn most_telling(scenario: &Scenario, sweep: &CrashSweep) -> Option<Point> {
 
 /// Makes a scenario readable. Returns its outcome, too, if trying all crashes takes no more than the events that are left.
 pub(super) fn outcome_within(text: String, events: &mut usize) -> (String, Option<ImportOutcome>) {
-    let (text, scenario) = readable(text);
+    let (text, scenario) = readable(text).unwrap_or_else(|_| empty());
     let limits = CheckLimits {
         sweep_events_max: *events / weight(&scenario),
         ..CheckLimits::events(IMPORT_EVENTS)
@@ -105,36 +105,60 @@ const WORK_MAX: u64 = crate::base::limits::IMPORT_WORK;
 /// Events for the outcomes of all other answers.
 pub(super) const EVENTS_OF_ANSWERS_MAX: usize = crate::base::limits::IMPORT_ANSWERS_EVENTS;
 
-/// Lines that are corrected or left out until a text can be read.
+/// Errors that are corrected one by one. Each correction reads the whole text several times.
 const CORRECTIONS_MAX: usize = 20;
 
+/// Rounds in which all lines with an error become comments. Such a line can take a name away from others.
+const OMISSION_ROUNDS: usize = 10;
+
+/// A text that has errors, whatever is left out of it.
+pub(super) struct UnreadableText {
+    pub text: String,
+    pub error: Diagnostic,
+}
+
 /// Reads a written scenario. A line that the language does not accept is corrected, or becomes a comment.
-pub(super) fn readable(mut text: String) -> (String, Scenario) {
-    for _ in 0..CORRECTIONS_MAX {
+pub(super) fn readable(written: String) -> Result<(String, Scenario), Box<UnreadableText>> {
+    let mut text = written.clone();
+    let mut corrections = 0;
+    let mut omissions = 0;
+    loop {
         let errors = match language::parse(&text) {
-            Ok(scenario) => return (text, scenario),
+            Ok(scenario) => return Ok((text, scenario)),
             Err(errors) => errors,
         };
-        let Some(error) = errors.first() else { break };
+        let error = errors[0].clone();
+        if omissions == OMISSION_ROUNDS || matches!(error.problem, Problem::TooLarge { .. }) {
+            return Err(Box::new(UnreadableText { text: written, error }));
+        }
+        if corrections + errors.len() > CORRECTIONS_MAX {
+            omissions += 1;
+            let lines = BTreeSet::from_iter(language::errors_of(&text).iter().map(|error| error.line));
+            text = commented(&text, &lines);
+            continue;
+        }
+        corrections += 1;
         text = match &error.fix {
             Some(fix) if !matches!(fix.action, FixAction::Remove(_)) => fix.apply(&text),
-            _ => commented(&text, error.line),
+            _ => commented(&text, &BTreeSet::from([error.line])),
         };
-    }
-    let empty = "scenario diagram\n".to_owned();
-    match language::parse(&empty) {
-        Ok(scenario) => (empty, scenario),
-        Err(_) => unreachable!("an empty scenario is valid"),
     }
 }
 
-fn commented(text: &str, line: u32) -> String {
-    let lines = text.lines().zip(1..).map(|(own, number)| {
-        if number == line {
-            format!("-- {own}\n")
-        } else {
-            format!("{own}\n")
-        }
-    });
+/// Stands for a text that cannot be read.
+pub(super) fn empty() -> (String, Scenario) {
+    let text = "scenario diagram\n";
+    let scenario = language::parse_if_valid(text).unwrap_or_else(|| unreachable!("an empty scenario is valid"));
+    (text.to_owned(), scenario)
+}
+
+fn commented(text: &str, numbers: &BTreeSet<u32>) -> String {
+    let lines = text
+        .lines()
+        .zip(1..)
+        .map(|(line, number)| match numbers.contains(&number) {
+            true => format!("-- {line}\n"),
+            false => format!("{line}\n"),
+        });
     lines.collect()
 }

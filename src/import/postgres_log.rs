@@ -1,17 +1,18 @@
 //! Reads a PostgreSQL log (`log_statement = all`, as text, CSV or JSON): flows become services, values become variables.
 //!
 //! `records` splits the log, `queries` and `sessions` have the statements of each connection, and `programs` finds the flows among
-//! them. `autocommit` adds their hidden transactions, and `write` writes the scenario, with the tables of `tables`.
+//! them. `autocommit` adds their hidden transactions, and `write` writes the scenario, with the tables of `columns` and `tables`.
 //!
 //! Each omission that can matter must get a note. A scenario that does not do what the log did must get no promise.
 
-use super::outcome::{EVENTS_OF_ANSWERS_MAX, judged, outcome_within};
+use super::outcome::{EVENTS_OF_ANSWERS_MAX, outcome_within};
 use super::questions::QUESTIONS_MAX;
 use super::sql_notes::{SqlNote, SqlNotes};
 use super::{AnswerKind, Import, ImportAnswers, ImportQuestion, QuestionId, QuestionKind};
 use logged::{LoggedProgram, service_name};
 
 mod autocommit;
+mod columns;
 mod isolation;
 mod logged;
 mod programs;
@@ -41,12 +42,16 @@ pub fn log(text: &str, answers: &ImportAnswers, keeps_values: bool) -> Import {
         .iter()
         .map(|(id, possible)| (*id, given(*id).unwrap_or(possible[0])))
         .collect();
-    let mut database = None;
-    let (text, all_notes) = scenario(&programs, &chosen, &mut database, notes.clone());
-    let (text, outcome) = judged(text);
-    // Past a limit no answer gets a promise, so its crashes would tell nothing.
-    let is_cut = notes.has(SqlNote::FlowLeftOut);
-    let mut events = if is_cut { 0 } else { EVENTS_OF_ANSWERS_MAX };
+    let tables = tables::declarations(&programs, &mut notes);
+    let (text, all_notes) = scenario(&programs, &chosen, &tables, notes.clone(), true);
+    let import = Import::plain(text);
+    if !import.table.errors.is_empty() {
+        return import;
+    }
+    // Past a limit no answer gets a promise, so its crashes would tell nothing. A sweep has an event for each pair of statements.
+    let statements: usize = programs.iter().map(|program| program.statements.len()).sum();
+    let tries_answers = !notes.has(SqlNote::FlowLeftOut) && statements.pow(2) <= EVENTS_OF_ANSWERS_MAX;
+    let mut events = EVENTS_OF_ANSWERS_MAX;
     let mut questions = Vec::new();
     // Each of the two sorts of questions has the limit for itself.
     let (messages, pipelines) = (0..programs.len(), programs.len()..asked.len());
@@ -55,8 +60,11 @@ pub fn log(text: &str, answers: &ImportAnswers, keeps_values: bool) -> Import {
         let tried = possible.iter().map(|answer| {
             let mut changed = chosen.clone();
             changed[index].1 = *answer;
-            let (text, _) = scenario(&programs, &changed, &mut database, notes.clone());
-            let (text, outcome) = outcome_within(text, &mut events);
+            let (text, _) = scenario(&programs, &changed, &tables, notes.clone(), tries_answers);
+            let (text, outcome) = match tries_answers {
+                true => outcome_within(text, &mut events),
+                false => (text, None),
+            };
             (text, (*answer, outcome))
         });
         let (texts, answers) = tried.unzip();
@@ -71,15 +79,10 @@ pub fn log(text: &str, answers: &ImportAnswers, keeps_values: bool) -> Import {
         });
     }
     Import {
-        text,
-        outcome,
         questions,
-        sources: Vec::new(),
         guesses: all_notes.guesses(),
-        readings: Vec::new(),
-        unread: Vec::new(),
         stores_something: !programs.is_empty(),
-        table: super::Table::default(),
+        ..import
     }
 }
 
@@ -87,8 +90,9 @@ pub fn log(text: &str, answers: &ImportAnswers, keeps_values: bool) -> Import {
 fn scenario(
     programs: &[LoggedProgram],
     answers: &ImportAnswers,
-    database: &mut Option<String>,
-    notes: SqlNotes,
+    tables: &str,
+    mut notes: SqlNotes,
+    has_promises: bool,
 ) -> (String, SqlNotes) {
     let (messages, pipelines) = answers.split_at(programs.len());
     let completed = programs.iter().enumerate().map(|(pass, program)| {
@@ -99,7 +103,13 @@ fn scenario(
         }
     });
     let messages: Vec<AnswerKind> = messages.iter().map(|(_, answer)| *answer).collect();
-    write::scenario(&completed.collect::<Vec<_>>(), &messages, database, notes)
+    let completed = Vec::from_iter(completed);
+    let written = write::written(&completed, &messages, tables, &mut notes);
+    let text = match has_promises {
+        true => write::with_promises(written, &completed, &mut notes),
+        false => written.text,
+    };
+    (text, notes)
 }
 
 /// Returns the questions with their answers, the usual one first: one about the message of each program, then those about pipelines.

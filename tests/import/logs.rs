@@ -241,3 +241,85 @@ fn past_a_limit_the_answers_are_not_tried() {
     assert!(is_tried(&orders(1)));
     assert!(!is_tried(&(orders(1) + &logged(9, &[&insert]))));
 }
+
+fn log_of(flows: usize, statement: impl Fn(usize, usize) -> String) -> String {
+    let line = |flow, statement: &str| format!("2024-05-01 10:00:00.000 UTC [{flow}] LOG:  statement: {statement}\n");
+    let flow = |flow| {
+        let statements = (2..limits::LOG_STATEMENTS).map(|number| line(flow, &statement(flow, number)));
+        line(flow, "begin") + &String::from_iter(statements) + &line(flow, "commit")
+    };
+    (1..=flows).map(flow).collect()
+}
+
+#[test]
+fn each_of_many_tables_is_declared() {
+    let text = imported(include_str!("../fixtures/silent/many-tables.log"), false).text;
+    assert_eq!(text.matches("\n  table t").count(), 21, "{text}");
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
+fn each_table_of_a_log_is_declared_up_to_the_limits() {
+    let insert = |flow, number| format!("insert into t{flow}_{number} (id, note) values ({number}, 'a')");
+    let text = imported(&log_of(limits::LOG_FLOWS, insert), false).text;
+    let statements = limits::LOG_FLOWS * (limits::LOG_STATEMENTS - 2);
+    assert_eq!(text.matches("\n  table t").count(), statements);
+    assert_eq!(text.matches("\n    insert into t").count(), statements);
+}
+
+#[test]
+fn each_statement_that_cannot_be_read_becomes_a_comment() {
+    let statement = |_, number| match number % 2 {
+        0 => format!("insert into t{number} (id) values (soundex{number}(1))"),
+        _ => format!("insert into t{number} (id) values (1)"),
+    };
+    let text = imported(&log_of(1, statement), false).text;
+    assert_eq!(text.matches("\n    insert into t").count(), 49);
+    assert!(text.contains("not judged") && !text.contains("\npromise"), "{text}");
+}
+
+#[test]
+fn a_log_whose_scenario_is_too_large_is_an_error() {
+    let wide = "x".repeat(150);
+    let insert = |flow, number| format!("insert into t{flow}_{number} (a{wide}, b{wide}) values (1, 2)");
+    let errors = imported(&log_of(limits::LOG_FLOWS, insert), false).table.errors;
+    assert!(errors[0].text(Language::En).contains("gives no valid scenario"));
+}
+
+#[test]
+fn the_columns_of_a_log_come_from_each_part_of_its_statements() {
+    for (statement, tables) in [
+        (
+            "update stock s set amount = amount - 1, seen = now() where s.sku = 'a' and not blocked returning s.id",
+            vec!["stock (amount int, seen timestamptz, sku text, blocked boolean, id int primary key)"],
+        ),
+        (
+            "insert into carts (owner, n) values ('a', 1) on conflict (owner) do update set n = carts.n + excluded.n",
+            vec!["carts (owner text, n int, unique (owner))"],
+        ),
+        (
+            "delete from jobs where id in (select j.id from jobs j join users u on u.id = j.user_id where u.name = 'a' order by j.id limit 1 for update of j skip locked)",
+            vec![
+                "jobs (id int primary key, user_id int)",
+                "users (id int primary key, name text)",
+            ],
+        ),
+        (
+            "with next as (select id from jobs where state = 'new') update jobs set tries = 1 from next where jobs.id = next.id",
+            vec!["jobs (id int primary key, state text, tries int)"],
+        ),
+        (
+            "insert into archive (ref) select code from orders where total > 5",
+            vec!["archive (ref int)", "orders (code int, total int)"],
+        ),
+        (
+            "insert into pairs values (1, 'a')",
+            vec!["pairs (column1 int, column2 text)"],
+        ),
+    ] {
+        let text = imported(&format!("LOG:  statement: {statement}\n"), false).text;
+        let declared = Vec::from_iter(text.lines().filter_map(|line| line.strip_prefix("  table ")));
+        assert_eq!(declared, tables, "{text}");
+        assert!(!text.contains("\n--     "), "{text}");
+    }
+}

@@ -3,6 +3,7 @@
 use crate::base::sorting::Inserting;
 use crate::model::program::{Destination, Exhausted, Instruction, Program, Relation, Request, TriggerKind};
 use crate::model::sql::Statement;
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The code of one trigger.
@@ -26,6 +27,8 @@ pub(super) struct Blocks {
     by_readers: BTreeMap<Relation, BTreeSet<Relation>>,
     /// Extends `by_readers` by the relations that one trigger writes together.
     later: BTreeMap<Relation, BTreeSet<Relation>>,
+    /// The same by way of others, for the causes that were asked for.
+    reached: RefCell<BTreeMap<Relation, BTreeSet<Relation>>>,
 }
 
 impl Blocks {
@@ -87,6 +90,7 @@ impl Blocks {
             requested: &written_by(true) - &written_by(false),
             by_readers,
             later,
+            reached: RefCell::default(),
         }
     }
 
@@ -104,18 +108,20 @@ impl Blocks {
 
     /// Returns true if a row of `cause` can bring about one of `effect`, perhaps by way of others.
     pub fn leads(&self, cause: Relation, effect: Relation) -> bool {
-        let (mut known, mut open) = (std::iter::once(cause).inserted::<BTreeSet<_>>(), vec![cause]);
+        let mut reached = self.reached.borrow_mut();
+        reached
+            .entry(cause)
+            .or_insert_with(|| self.reached_from(cause))
+            .contains(&effect)
+    }
+
+    fn reached_from(&self, cause: Relation) -> BTreeSet<Relation> {
+        let (mut reached, mut open) = (BTreeSet::new(), vec![cause]);
         while let Some(next) = open.pop() {
-            for later in self.later.get(&next).into_iter().flatten() {
-                if *later == effect {
-                    return true;
-                }
-                if known.insert(*later) {
-                    open.push(*later);
-                }
-            }
+            let later = self.later.get(&next).into_iter().flatten();
+            open.extend(later.filter(|later| reached.insert(**later)));
         }
-        false
+        reached
     }
 }
 

@@ -11,6 +11,7 @@ use crate::engine::simulation::World;
 use crate::model::expression::{Expr, Operator};
 use crate::model::program::value_flow::Assignments;
 use crate::model::program::{OWN, Relation, Scenario};
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Everything that was written in the run, by relation.
@@ -18,6 +19,8 @@ pub(super) struct Flow {
     relations: BTreeMap<Relation, Observed>,
     /// Queues that get the dead letters of others: what is moved there had no effect.
     dead_letter_queues: BTreeSet<Relation>,
+    /// Each outcome asks for the causes of the others.
+    causes: RefCell<BTreeMap<Relation, Option<(Relation, PairingKey)>>>,
     pub blocks: Blocks,
     pub assignments: Assignments,
 }
@@ -34,6 +37,7 @@ impl Flow {
         Flow {
             dead_letter_queues: dead_letter_queues.map(Relation::Queue).inserted(),
             relations: relations.filter(|(_, observed)| !observed.rows.is_empty()).inserted(),
+            causes: RefCell::default(),
             blocks: Blocks::of(program),
             assignments,
         }
@@ -69,10 +73,19 @@ impl Flow {
 
     /// Returns the earliest relation that has the effects' key, and the key.
     pub fn cause_of(&self, effect: Relation) -> Option<(Relation, PairingKey)> {
+        let mut causes = self.causes.borrow_mut();
+        causes.entry(effect).or_insert_with(|| self.find_cause(effect)).clone()
+    }
+
+    fn find_cause(&self, effect: Relation) -> Option<(Relation, PairingKey)> {
         let effects = self.relations.get(&effect)?;
         let is_queue = matches!(effect, Relation::Queue(_));
         let mut found: Vec<(CauseRank, KeyQuality, Relation, PairingKey)> = Vec::new();
         for (cause, causes) in self.relations.iter().filter(|(cause, _)| **cause != effect) {
+            let leads = self.blocks.leads(*cause, effect);
+            if !leads && causes.rows.iter().all(|row| row.made.is_some()) {
+                continue;
+            }
             let Some((quality, key)) = PairingKey::between(effects, causes).into_iter().next() else {
                 continue;
             };
@@ -97,7 +110,7 @@ impl Flow {
                 && matches!(cause, Relation::Queue(_))
                 && !self.is_received(*cause);
             // `order_id` belongs to `orders`, even if no code reads them.
-            let is_linked = self.blocks.leads(*cause, effect) || is_of_initial_row && causes.is_named_by(key.effect());
+            let is_linked = leads || is_of_initial_row && causes.is_named_by(key.effect());
             if !is_possible || is_dead_end || !is_linked {
                 continue;
             }

@@ -33,6 +33,7 @@ fn of_sketch(diagram: &Diagram, answers: &ImportAnswers) -> Import {
     let (mut refused, outcome) = (refused_lines(&import), reading.qualified(import.outcome.clone()));
     // With its promises the scenario would be green although it leaves something out.
     reading.is_unjudged = outcome != import.outcome || !refused.is_empty();
+    refused.append(&mut import.table.errors);
     reading.table.errors.append(&mut refused);
     if reading.is_unjudged {
         import = sourced(reading.scenario(&reading.answers));

@@ -1,32 +1,33 @@
-//! Completes the tables of a log, which shows neither defaults nor the rows that were there before.
+//! Declares the tables of a log, which shows neither defaults nor the rows that were there before.
 
+use super::columns::tables_of;
 use super::logged::{KeyedChange, LoggedProgram, LoggedStatement, inserts};
 use super::relay::LoggedRelay;
 use crate::import::script::{SqlWordKind, SqlWords};
+use crate::import::sql_notes::{SqlNote, SqlNotes};
 use crate::language::identifier;
 
-/// Returns the lines below the database of a text, with defaults and earlier rows for its tables.
-pub(super) fn completed(text: &str, programs: &[LoggedProgram]) -> String {
-    let mut completed = String::new();
-    let lines = text.lines().skip_while(|line| !line.starts_with("database ")).skip(1);
-    for line in lines.take_while(|line| line.starts_with([' ', '-'])) {
-        let Some((table, columns)) = declaration(line) else {
-            completed += &format!("{line}\n");
-            continue;
-        };
-        let name = table.to_ascii_lowercase();
-        let columns = columns.split(", ").map(|column| with_default(column, &name, programs));
-        completed += &format!("  table {table} ({})\n", columns.collect::<Vec<_>>().join(", "));
-        for row in earlier_rows(&name, programs) {
-            completed += &format!("  insert into {table} {row}\n");
+/// Returns the lines below `database`. Each table gets a note, since it is a guess.
+pub(super) fn declarations(programs: &[LoggedProgram], notes: &mut SqlNotes) -> String {
+    let mut lines = String::new();
+    for table in tables_of(programs) {
+        let (name, lower_case) = (&table.name, table.name.trim_matches('"').to_ascii_lowercase());
+        let mut columns = Vec::new();
+        for (column, kind) in table.columns() {
+            let key = if column == "id" { " primary key" } else { "" };
+            columns.push(with_default(&format!("{column} {kind}{key}"), &lower_case, programs));
         }
-    }
-    completed
-}
+        let keys = table.keys.iter().filter(|key| **key != ["id"]);
+        columns.extend(keys.map(|key| format!("unique ({})", key.join(", "))));
 
-/// Name and columns of `table NAME (COLUMNS)`.
-pub(super) fn declaration(line: &str) -> Option<(&str, &str)> {
-    line.strip_prefix("  table ")?.strip_suffix(')')?.split_once(" (")
+        let declaration = format!("{name} ({})", columns.join(", "));
+        lines += &format!("  table {declaration}\n");
+        for row in earlier_rows(&lower_case, programs) {
+            lines += &format!("  insert into {name} {row}\n");
+        }
+        notes.add(table.line, SqlNote::GuessedTable, &declaration);
+    }
+    lines
 }
 
 fn changes<'p>(program: &'p LoggedProgram, table: &'p str) -> impl Iterator<Item = KeyedChange<'p>> {

@@ -2,7 +2,6 @@
 
 use super::logged::{LoggedProgram, LoggedStatement, service_name};
 use super::relay::LoggedRelay;
-use super::tables;
 use crate::base::limits;
 use crate::change::suggest::suggestions;
 use crate::engine::simulation::run;
@@ -16,16 +15,19 @@ use crate::model::program::Scenario;
 /// A line of a handler, with the change of the log that it stands for.
 type HandlerLine<'p> = (String, Option<&'p LoggedStatement>);
 
-/// Returns the scenario, and `notes` with those on it. `answers` says for each program where it sends a message.
-///
-/// It gets the promises that its run suggests, if that run does what the log did. `database` keeps the guessed tables for
-/// other answers: finding them takes most of the time.
-pub(super) fn scenario(
-    programs: &[LoggedProgram],
+/// A scenario without promises, which may have errors, and the lines of each of its handlers.
+pub(super) struct WrittenLog<'p> {
+    pub text: String,
+    handlers: Vec<Vec<HandlerLine<'p>>>,
+}
+
+/// `answers` says for each program where it sends a message.
+pub(super) fn written<'p>(
+    programs: &'p [LoggedProgram],
     answers: &[AnswerKind],
-    database: &mut Option<String>,
-    mut notes: SqlNotes,
-) -> (String, SqlNotes) {
+    tables: &str,
+    notes: &mut SqlNotes,
+) -> WrittenLog<'p> {
     let mut written = Vec::new();
     let (mut queues, mut services, mut at) = (String::new(), String::new(), 0);
     for (index, (program, answer)) in programs.iter().zip(answers).enumerate() {
@@ -53,16 +55,19 @@ pub(super) fn scenario(
         written.push(lines);
     }
     let broker = if queues.is_empty() { "" } else { "broker bus\n" };
-    let with = |tables: &str| format!("scenario log\n\ndatabase db\n{tables}{broker}{queues}{services}");
-    // Reading declares the tables that the statements use.
-    let database = database.get_or_insert_with(|| tables::completed(&readable(with("")).0, programs));
-    let (text, scenario) = readable(with(database.as_str()));
-    for (table, columns) in text.lines().filter_map(tables::declaration) {
-        let uses = |program: &&LoggedProgram| program.statements.iter().any(|own| own.text().contains(table));
-        let line = programs.iter().find(uses).map_or(1, |program| program.line);
-        notes.add(line, SqlNote::GuessedTable, &format!("{table} ({columns})"));
+    WrittenLog {
+        text: format!("scenario log\n\ndatabase db\n{tables}{broker}{queues}{services}"),
+        handlers: written,
     }
-    if let Some((program, statement)) = first_difference(&text, &scenario, &written) {
+}
+
+/// Returns the scenario with the promises that its run suggests, if that run does what the log did.
+pub(super) fn with_promises(written: WrittenLog<'_>, programs: &[LoggedProgram], notes: &mut SqlNotes) -> String {
+    let (text, scenario) = match readable(written.text) {
+        Ok(read) => read,
+        Err(unreadable) => return unreadable.text,
+    };
+    if let Some((program, statement)) = first_difference(&text, &scenario, &written.handlers) {
         notes.add(programs[program].line, SqlNote::NotJudged, statement.trim());
     }
     let promises = match notes.has(SqlNote::NotJudged) {
@@ -70,7 +75,7 @@ pub(super) fn scenario(
         false => suggestions(&scenario, &[]),
     };
     let promises: String = promises.into_iter().map(|promise| promise.text + "\n").collect();
-    (format!("{text}\n{}\n{promises}", notes.comments()), notes)
+    format!("{text}\n{}\n{promises}", notes.comments())
 }
 
 /// The first of the `written` lines that the scenario lacks, or with which its run does something else than the log: the statement

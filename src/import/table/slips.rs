@@ -3,6 +3,7 @@
 use super::LineReading;
 use crate::base::texts::{self, Language};
 use crate::import::read::diagram::UnreadReason;
+use crate::language::Diagnostic;
 use crate::model::program::product;
 
 /// An error at a line of a diagram. The table shows a guess in the place of a wrong comment.
@@ -50,6 +51,8 @@ pub(crate) enum Slip {
     Missing,
     /// The language refuses the statement of an arrow.
     Refused,
+    /// The scenario for the whole file has this error, and leaving out lines does not cure it.
+    NoScenario(Diagnostic),
     Unread(UnreadReason),
     ExactForm(LineReading),
 }
@@ -85,6 +88,7 @@ impl TableError {
             Slip::NoEffect(names) => texts::slip_no_effect(language, names),
             Slip::Missing => texts::slip_missing(language).to_owned(),
             Slip::Refused => texts::slip_refused(language).to_owned(),
+            Slip::NoScenario(error) => texts::slip_no_scenario(language, &error.text(language)),
             Slip::Unread(reason) => reason.text(language).to_owned(),
             Slip::ExactForm(error) => error.text(language),
         }

@@ -126,10 +126,11 @@ impl ValueFlow {
         let serials = (0..)
             .zip(&schema.columns)
             .filter(|(_, column)| column.default == sql::Default::Serial);
-        let numbers = self.reached(
-            serials.map(|(index, _)| Holder::Column(table, index)).inserted(),
-            |_| true,
-        );
+        let serials: BTreeSet<Holder> = serials.map(|(index, _)| Holder::Column(table, index)).inserted();
+        if serials.is_empty() {
+            return false;
+        }
+        let numbers = self.reached(serials, |_| true);
         self.decisions_on(&numbers).any(|decision| !is_key(decision))
     }
 }
