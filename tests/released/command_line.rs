@@ -11,10 +11,11 @@ const OUT: &str = "$OUT";
 /// Stands for a copy of the folder `inputs`, which the commands of a release change one after the other.
 const COPY: &str = "$COPY";
 
-/// These ended with 0 although a trial of their design breaks a promise. They now end with 1.
-const CORRECTED: [(&str, &str); 6] = [
+/// These ended with 0 although a trial of their design breaks a promise, or a block of another language has a design that fails. They now end with 1.
+const CORRECTED: [(&str, &str); 7] = [
     ("837fcbb", "sweep designs/marks-all.crash --json"),
     ("60d20b0", "check designs"),
+    ("60d20b0", "check inputs/answer.md"),
     ("cf6f4ef", "check designs"),
     ("597a18e", "check designs/retry.crash"),
     ("48f13aa", "check designs/request.crash"),
@@ -115,7 +116,7 @@ fn copy_of_inputs(release: &str) -> PathBuf {
 #[test]
 fn each_command_line_keeps_its_exit_status_and_json_keys() {
     let mut failures = Vec::new();
-    let counts: [usize; RELEASES.len()] = [40, 42, 13, 15, 13, 9, 7, 9];
+    let counts: [usize; RELEASES.len()] = [40, 42, 13, 15, 13, 9, 7, 9, 14];
     for (release, count) in RELEASES.into_iter().zip(counts) {
         let commands = rows::<3>(&format!("{release}/commands.txt"));
         assert_eq!(commands.len(), count);
@@ -218,6 +219,7 @@ fn each_doubt_of_a_baseline_keeps_its_kind_and_subject() {
         ("cf6f4ef", "check designs --format json", 4),
         ("597a18e", "check designs --format json", 1),
         ("48f13aa", "check designs --format json", 4),
+        ("357e4ea", "check designs --format json", 1),
     ] {
         let known = doubts(read(&format!("{release}/baseline.json")).as_bytes());
         assert_eq!(known.len(), count, "{release}");

@@ -8,7 +8,7 @@ use crashpoint::{app, language};
 #[test]
 fn each_link_opens_its_scenario_with_the_same_verdict() {
     let links = RELEASES.map(|release| rows::<6>(&format!("{release}/links.txt")));
-    assert_eq!(links.each_ref().map(Vec::len), [12, 8, 3, 9, 11, 5, 4, 4]);
+    assert_eq!(links.each_ref().map(Vec::len), [12, 8, 3, 9, 11, 5, 4, 4, 8]);
     for [kind, _, verdict, id, lines, address] in links.concat() {
         let (model, _) = app::open(&start_at(&address));
         let (session, is_prediction) = (&model.session, kind.starts_with("prediction"));
@@ -22,7 +22,11 @@ fn each_link_opens_its_scenario_with_the_same_verdict() {
         for line in lines.split("; ").filter(|line| *line != "-") {
             assert!(session.text.lines().any(|own| own.trim() == line), "{kind}: {line}");
         }
-        assert_eq!(session.is_comparing, kind == "comparison", "{kind}");
+        assert_eq!(
+            session.is_comparing,
+            kind == "comparison" || kind.starts_with("review"),
+            "{kind}"
+        );
         let decoded = link::read(&address.replace("#predict/", "#"));
         let decoded = decoded.unwrap_or_else(|error| panic!("{kind}: {error:?}"));
         assert_eq!(decoded.changed, [""; 0], "{kind}");
@@ -66,7 +70,10 @@ fn link_as_preset(preset: &scenarios::Preset, shared: &link::SharedScenario) -> 
 #[test]
 fn the_link_of_each_preset_opens_its_released_program() {
     let links = RELEASES.map(|release| rows::<2>(&format!("{release}/preset-links.txt")));
-    assert_eq!(links.each_ref().map(Vec::len), [203, 261, 261, 271, 271, 271, 271, 271]);
+    assert_eq!(
+        links.each_ref().map(Vec::len),
+        [203, 261, 261, 271, 271, 271, 271, 271, 271]
+    );
     for [id, address] in links.concat() {
         let preset = scenarios::find(&id).unwrap_or_else(|| panic!("{id} is gone"));
         let decoded = link::decode(&address).unwrap_or_else(|error| panic!("{id}: {error:?}"));
@@ -177,4 +184,19 @@ fn the_title_of_an_earlier_text_names_no_change_of_its_program() {
     let link = "#1/C10~ea62/down,kafka,at,5s,for,30s/crash,after,App.insert-outbox.1,restart,5s/2rstsk5";
     let title = app::view(&app::open(&start_at(link)).0).header.title.clone();
     assert_eq!(title, "From: Publish without confirms: broker down");
+}
+
+#[test]
+fn a_link_selects_its_fault_follows_its_item_and_marks_the_design_before() {
+    let links = rows::<6>("357e4ea/links.txt");
+    let [review, selected, followed] = [2, 4, 5].map(|row| app::open(&start_at(&links[row][5])).0.session);
+    let before = &review.revision.as_ref().expect("an earlier design").before;
+    assert!(!before.contains("Relay") && review.text.contains("Relay"));
+    let fault = &selected.loaded.faults[selected.selected.expect("a selected fault")].fault;
+    assert_eq!(fault.to_string(), "lose reply Shop.call-provider.1");
+    assert_eq!(
+        followed.shared_view().item,
+        link::decode(&links[5][5]).expect("a link").content.view.item
+    );
+    assert!(followed.shared_view().item.is_some());
 }

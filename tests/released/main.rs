@@ -30,8 +30,8 @@ mod storage;
 /// The root of the checkout.
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
-const RELEASES: [&str; 8] = [
-    "7147834", "fc2d028", "77e6abb", "837fcbb", "60d20b0", "cf6f4ef", "597a18e", "48f13aa",
+const RELEASES: [&str; 9] = [
+    "7147834", "fc2d028", "77e6abb", "837fcbb", "60d20b0", "cf6f4ef", "597a18e", "48f13aa", "357e4ea",
 ];
 
 fn folder() -> PathBuf {
