@@ -32,8 +32,9 @@ pub(super) fn secrets_within(text: &str, part: Range<usize>, body: &'static str)
         {
             let opening = &text[at..content.start];
             at = content.end + opening.trim_start_matches(['e', 'E', 'n', 'N']).len();
-            // A name in double quotes decides what a statement is about.
-            if !content.is_empty() && !opening.ends_with('"') {
+            // A name in double quotes decides what a statement is about, but a setting can have its value in them.
+            let is_name = opening.ends_with('"') && !is_value_of_setting(&text[part.start..content.start - 1]);
+            if !content.is_empty() && !is_name {
                 secrets.push((content, if first == '$' { body } else { HIDDEN }));
             }
         } else {
@@ -41,6 +42,18 @@ pub(super) fn secrets_within(text: &str, part: Range<usize>, body: &'static str)
         }
     }
     secrets
+}
+
+/// `before` ends as `set app.token to ` does, also within an `alter role`.
+fn is_value_of_setting(before: &str) -> bool {
+    let before = before.trim_end();
+    let mut words = before.trim_end_matches('=').split_whitespace().rev();
+    let is_assigned = before.ends_with('=') || words.next().is_some_and(|word| word.eq_ignore_ascii_case("to"));
+    let keyword = words.nth(1).unwrap_or_default().rsplit(';').next().unwrap_or_default();
+    is_assigned
+        && ["set", "local", "session"]
+            .iter()
+            .any(|word| keyword.eq_ignore_ascii_case(word))
 }
 
 /// The start of the arguments in a command of psql. `None` for a condition, which decides what is read.

@@ -8,11 +8,13 @@ const SECRETS: &str = include_str!("../fixtures/silent/secrets.crash");
 const MONEY: &str = include_str!("../fixtures/silent/rounds-money.crash");
 
 /// One statement for each way in which a run leaves something out.
-const LEFT_OUT: [&str; 20] = [
+const LEFT_OUT: [&str; 22] = [
     "create role other login password 'MARK';",
     "alter role app password E'a\\'MARK';",
     "alter database d set app.jwt_secret to 'MARK';",
     "set app.token = 'MARK';",
+    "set app.token to \"MARK\";",
+    "alter role app set app.token=\"MARK\";",
     "create extension vault with version 'MARK';",
     "comment on table orders is 'MARK';",
     "comment on table orders is 'first\nMARK\nlast';",
