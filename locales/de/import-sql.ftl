@@ -25,6 +25,7 @@ sql-flow-left-out = weggelassen, weil höchstens { $flows } Abläufe übernommen
 sql-guessed-table = ein Log zeigt keine Typen, Schlüssel, Defaults und früheren Zeilen, daher sind sie geraten; vergleiche mit deiner Tabelle: { $subject }
 sql-not-judged = nicht bewertet, weil das Szenario hier nicht tut, was das Log tat; korrigiere es und ergänze ein Versprechen: { $subject }
 sql-no-change = Dieses Log enthält kein lesbares `insert`, `update` oder `delete`. Zeichne es mit `log_statement = all` auf.
+sql-only-large-flows = Jeder Ablauf dieses Logs, der etwas ändert, ist zu groß. Kürze das Log auf die wichtigen Anfragen.
 sql-other-type = als ähnlicher Typ gespeichert, weil Crashpoint diesen nicht hat: { $subject }
 sql-ignored-duplicates = eine zweite Zeile mit diesem Schlüssel ist hier ein Fehler, die echte Datenbank verwirft sie; dafür `on conflict do nothing` in jedes Insert schreiben: { $subject }
 sql-in-block = fehlt hier, weil ein `do`-Block nicht läuft; die Anweisung aus dem Block herausnehmen: { $subject }

@@ -29,6 +29,7 @@ sql-flow-left-out = left out, because at most { $flows } flows are taken, each w
 sql-guessed-table = a log does not show types, keys, defaults and earlier rows, so they are guessed; compare with your table: { $subject }
 sql-not-judged = not judged, because the scenario does not do what the log did here; correct it, and add a promise: { $subject }
 sql-no-change = This log has no `insert`, `update` or `delete` that could be read. Record it with `log_statement = all`.
+sql-only-large-flows = Each flow of this log that changes something is too large. Cut the log to the requests that matter.
 sql-other-type = stored as a similar type, because Crashpoint does not have this one: { $subject }
 sql-ignored-duplicates = a second row with this key is an error here, while your database drops it; write `on conflict do nothing` in each insert: { $subject }
 sql-in-block = missing here, because a `do` block does not run; move the statement out of the block: { $subject }

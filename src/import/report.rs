@@ -65,8 +65,13 @@ impl ImportGuess {
 impl Import {
     /// The reason why a script or a log gives no scenario.
     pub fn nothing_read(&self, language: Language) -> Option<&'static str> {
+        let is_past_limit = self
+            .guesses
+            .iter()
+            .any(|guess| guess.kind == GuessKind::Sql(SqlNote::FlowLeftOut));
         self.guesses.iter().find_map(|guess| match guess.kind {
             GuessKind::Sql(SqlNote::NoTable) => Some(texts::sql_no_table(language)),
+            GuessKind::Sql(SqlNote::NoChange) if is_past_limit => Some(texts::sql_only_large_flows(language)),
             GuessKind::Sql(SqlNote::NoChange) => Some(texts::sql_no_change(language)),
             _ => None,
         })

@@ -287,6 +287,33 @@ fn a_log_whose_scenario_is_too_large_is_an_error() {
 }
 
 #[test]
+fn both_sides_of_a_join_get_the_columns_that_it_uses() {
+    let log = "LOG:  statement: insert into copies (n) select o.n from orders o join users u using (user_id)\n";
+    let text = imported(log, false).text;
+    assert!(
+        text.contains("table orders (user_id int, n int)") && text.contains("table users (user_id int)"),
+        "{text}"
+    );
+}
+
+#[test]
+fn the_name_of_a_constraint_is_no_column() {
+    let log = "LOG:  statement: insert into seen (ref) values ('a') on conflict on constraint seen_key do nothing\n";
+    let text = imported(log, false).text;
+    assert!(text.contains("\n  table seen (ref text)\n"), "{text}");
+}
+
+#[test]
+fn a_log_whose_only_flow_is_too_large_says_so() {
+    let log = log_of(1, |_, number| {
+        format!("insert into a{number} values (1); insert into b{number} values (1)")
+    });
+    let import = import_text(&log, 0, &ImportAnswers::new(), false).expect("a log");
+    let reason = import.nothing_read(Language::En).expect("a reason");
+    assert!(reason.contains("is too large"), "{reason}");
+}
+
+#[test]
 fn the_columns_of_a_log_come_from_each_part_of_its_statements() {
     for (statement, tables) in [
         (

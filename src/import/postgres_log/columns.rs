@@ -90,6 +90,11 @@ impl TableFinder<'_> {
                     self.read_key(&mut rest, outer);
                 }
             } else if rest.eat("for update|do update|for no key update|for key share|distinct from") {
+            } else if rest.eat("on constraint") {
+                rest.take(1);
+            } else if clause == "from" && rest.at("using (") && !rest.at("using ( select") {
+                rest.take(1);
+                self.read_shared_columns(rest.group().unwrap_or_default(), outer);
             } else if rest.eat("insert into") {
                 self.read_insert(&mut rest);
             } else if rest.eat("update|from|join|using") || clause == "from" && rest.eat(",") {
@@ -167,6 +172,20 @@ impl TableFinder<'_> {
         }
     }
 
+    /// Reads the list of `join … using (…)`. Both sides have its columns.
+    fn read_shared_columns(&mut self, names: &[SqlWord], outer: usize) {
+        let tables = self.selected_tables(outer);
+        for name in items(names) {
+            let has_column = |table: &&usize| self.tables[**table].position(&name[0].text).is_some();
+            let joined = tables.last();
+            let earlier = tables.iter().filter(|table| Some(*table) != joined);
+            let other = earlier.clone().find(has_column).or(earlier.clone().next());
+            for table in [other, joined].into_iter().flatten() {
+                self.tables[*table].add(&name[0].text, None);
+            }
+        }
+    }
+
     fn read_key(&mut self, rest: &mut SqlWords<'_>, outer: usize) {
         let Some(table) = self.sources[outer..].iter().find_map(|(_, table)| *table) else {
             return;
@@ -217,17 +236,21 @@ impl TableFinder<'_> {
         if let Some(owner) = owner {
             return self.sources.iter().rfind(|(name, _)| owner.names(name))?.1;
         }
-        // The columns of `insert … select` are those of the select.
+        let tables = self.selected_tables(outer);
+        let known = tables
+            .iter()
+            .find(|table| self.tables[**table].position(column).is_some());
+        known.or(tables.first()).copied()
+    }
+
+    /// The tables of the innermost statement. Those of `insert … select` are those of the select.
+    fn selected_tables(&self, outer: usize) -> Vec<usize> {
         let own = &self.sources[outer..];
         let selected = own
             .rsplit(|(name, _)| name == "excluded")
             .next()
             .filter(|rest| !rest.is_empty());
-        let mut tables = selected.unwrap_or(own).iter().filter_map(|(_, table)| *table);
-        let known = tables
-            .clone()
-            .find(|table| self.tables[*table].position(column).is_some());
-        known.or(tables.next())
+        Vec::from_iter(selected.unwrap_or(own).iter().filter_map(|(_, table)| *table))
     }
 
     /// The type of the expression that begins with these words, if its start tells it.
