@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 export const { default: binaryen } = await import(pathToFileURL(`${process.env.CRASHPOINT_BINARYEN}/node_modules/binaryen/index.js`));
 const { BulkMemory, BulkMemoryOpt, Multivalue, MutableGlobals, NontrappingFPToInt, ReferenceTypes, SignExt } = binaryen.Features;
 const FEATURES = BulkMemory | BulkMemoryOpt | Multivalue | MutableGlobals | NontrappingFPToInt | ReferenceTypes | SignExt;
+const { i32, none, funcref } = binaryen.Type;
 
 /** Import namespace of the second part for the exports of the first. */
 const FIRST = 'first';
@@ -33,10 +34,10 @@ function changed(bytes, change) {
 /** Returns the module with a call of the import `profile.called(number)` at the beginning of each function. */
 export const instrumented = (bytes) => changed(bytes, (module) => {
   defined(module).forEach(({ name, body, results }, number) => {
-    const call = module.call('called', [module.i32.const(number)], binaryen.none);
+    const call = module.call('called', [module.i32.const(number)], none);
     binaryen.Function.setBody(module.getFunction(name), module.block(null, [call, body], results));
   });
-  module.addFunctionImport('called', 'profile', 'called', binaryen.i32, binaryen.none);
+  module.addFunctionImport('called', 'profile', 'called', i32, none);
 });
 
 /** Replaces functions by imports, and returns those of them that are still used. */
@@ -68,7 +69,6 @@ function without(sections, bytes) {
 
 /** Replaces the imports from the second part by calls through its table. An empty place calls the import `parts.complete`. */
 function addStubs(module, entries) {
-  const { i32, none, funcref } = binaryen;
   const place = () => module.local.get(0, i32);
   const ensure = module.if(module.ref.is_null(module.table.get(SECOND, place(), funcref)), module.call('complete', [], none));
   module.addTable(SECOND, entries.length, entries.length);
