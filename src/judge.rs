@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `load` | reads a text and reports all its errors, those of its initial rows included |
 //! | `verdict` | checks the promises |
+//! | `inputs_alone` | what breaks only because a fault has moved or stopped an input |
 //! | `costs` | writes, messages, rows and delays of a run |
 //! | `why` | the cause of a finding, and what saved a healthy run |
 //! | `journey` | the rows, messages, variables and calls that carry each item |
@@ -27,6 +28,7 @@
 pub mod costs;
 pub mod describe;
 pub(crate) mod excerpt;
+pub(crate) mod inputs_alone;
 pub mod journey;
 pub mod load;
 pub mod story;

@@ -3,6 +3,7 @@
 //! | to change | code, in `src/search` |
 //! |---|---|
 //! | whether a design holds | `design_check.rs` |
+//! | which faults are tried, and for how long | `design_check/fault_plan.rs`, `design_check/fault_lengths.rs` |
 //! | a doubt | `comparison.rs`, `design_check/trials.rs`, `spellings.rs` |
 //!
 //! [`Search`] finds the smallest combination of faults that breaks a promise: it tries each single fault, then all pairs, and so on.
@@ -39,6 +40,7 @@ mod spellings;
 mod staged_check;
 mod timing;
 mod trial_failure;
+mod undone_effects;
 mod ways_to_fail;
 
 use comparison::OutcomePrint;
@@ -48,7 +50,7 @@ pub use crash_sweep::{CheckOptions, CrashSweep, SweptPoint, kept_in_sweeps};
 pub(crate) use crash_sweep::{EventLimit, RunFaults};
 pub(crate) use design_check::Unfinished;
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
-pub(crate) use design_check::{CrashOutcomes, DesignResult, causes, database_assumptions, probe_faults};
+pub(crate) use design_check::{CrashOutcomes, DesignResult, causes, compared_faults, database_assumptions};
 pub(crate) use doubt::Doubt;
 pub use doubt_kind::DoubtKind;
 pub(crate) use event_limit::SweepObstacle;
@@ -65,7 +67,7 @@ pub(crate) use spellings::{misleading_spellings, spelling_notes};
 pub(crate) use staged_check::{CheckStage, StagedCheck};
 pub(crate) use timing::{Horizon, Timer, Timing, TimingPlan, timers};
 pub(crate) use trial_failure::TrialFailure;
-pub(crate) use ways_to_fail::{BrokenHow, WayToFail, WaysToFail};
+pub(crate) use ways_to_fail::{WayToFail, WaysToFail};
 
 pub use crate::engine::simulation::{FaultFilter, KEPT_MAX, Reordering};
 
@@ -267,8 +269,7 @@ impl Search {
     }
 
     /// Makes it the search of a sweep.
-    fn with_options(mut self, options: &CheckOptions, comparison: Option<Rc<Comparison>>) -> Search {
-        self.explorer.set_restart(options.restart);
+    fn with_options(self, options: &CheckOptions, comparison: Option<Rc<Comparison>>) -> Search {
         Search {
             tolerance: options.tolerance.clone(),
             breaches: (options.compares || options.faults_max == 1).then(Vec::new),

@@ -98,6 +98,11 @@ bound-doubt = { $verdict ->
     [nothing-promised] Wo das Ergebnis unbekannt ist, lassen die Versprechen offen, was ein Fehler anrichten kann.
    *[other] Wo das Ergebnis unbekannt ist, endet ein Lauf nie oder mitten in der Arbeit.
 }
+# Arguments: $attempts, $time
+bound-outlasts = { $attempts ->
+    [one] Ein Versuch übersteht keinen Ausfall.
+   *[other] { $attempts } Versuche überstehen einen Ausfall von { $time }.
+}
 bound-out-of-work = Die Suche hat ihr Arbeitslimit erreicht; andere Werte können also scheitern oder halten.
 
 bound-covers-crash = Gilt für einen Absturz an jeder Absturzstelle, mit Neustart nach 5 s.

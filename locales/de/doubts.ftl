@@ -102,7 +102,23 @@ doubt-if-second-copy = die Queue eine Nachricht ein zweites Mal zustellt, währe
 doubt-if-refusal = { $who } { $place } einen Fehler bekommt
 doubt-if-lost-reply = { $who } { $place } keine Antwort bekommt, obwohl die Anfrage ausgeführt wurde
 doubt-if-lost-request = { $who } { $place } keine Antwort bekommt, weil die Anfrage verloren geht
-doubt-if-unreachable = { $who } { $place } keine Verbindung bekommt
+# Arguments: $party, $place, $time, $who
+doubt-if-down = `{ $party }` für { $time } ausfällt, während { $who } { $place } steht
+# Arguments: $party, $place, $time, $who
+doubt-if-cut = { $who } `{ $party }` { $place } für { $time } nicht erreicht
+# Arguments: $place, $who
+doubt-if-shutdown = { $who } { $place } beendet wird, wie bei einem Deployment
+# Arguments: $fault, $line
+doubt-counted-input = Das Versprechen in Zeile { $line } rechnet mit einer Eingabe, die eine Störung verhindern kann, etwa `{ $fault }`. Versprich mit `for each` eine Wirkung für jede Zeile oder Nachricht, die die Eingabe erzeugt hat, oder lass den Aufrufer es erneut versuchen.
+assumes-redelivery = Setzt voraus, dass der Broker eine Nachricht unbegrenzt oft erneut zustellt.
+# Arguments: $columns, $line, $table
+doubt-undone-effect = Das Versprechen in Zeile { $line } hält nur, weil eine Zeile von `{ $table }` ihren Wert einmal hatte: `{ $columns }` wird später überschrieben. Um das Ende zu prüfen, versprich mit `agrees with`, dass sie mit ihrer Quelle übereinstimmt.
+assumes-shorter-outages = Hält nur, wenn kein Ausfall länger als { $time } dauert. In diesem Alter vergisst das Design eine Zeile oder Nachricht.
+# Arguments: $faults, $points, $time
+design-scope = { $points ->
+    [one] Die einzige Absturzstelle hält
+   *[other] Alle { $points } Absturzstellen halten
+}, ebenso { $faults } weitere Störungen, jede einzeln und bis zu { $time } lang.
 
 ## Woher eine zweite Kopie kommt
 
@@ -124,6 +140,9 @@ correct-null-test = „{ $condition }“ schreiben
 
 trial-breaks = Wenn { $condition }: { $damage }
 trial-cure = { $rule ->
+    [attempts] Gib der Queue eine Dead-Letter-Queue, etwa mit `attempts 3 dead NAME`, oder entferne ihr Limit für `attempts`.
+    [outage] Gib die Arbeit nach Fehlern nicht auf: Entferne jedes Limit für Versuche, die das Programm zählt, und beende jeden Block `on error` mit `fail`. Oder lass diesen Block die Arbeit in eine Queue oder Tabelle legen, die `waiting in` nennt.
+    [time] Falls inzwischen ein Alter oder eine Frist abgelaufen ist, lass sie nur für erledigte Arbeit gelten, oder setze sie auf mehr als einen Tag, etwa mit `interval '2 days'` oder `expires 2d`.
     [prefetched] Schreibe `prefetch 1` in die `receive`-Zeile, oder gib dem Empfänger eine Inbox.
     [open-messages] Schreibe `ack m` auch dort, wo der Empfänger eine Nachricht überspringt.
     [abandon] Warte vor dem nächsten Versuch: Schreibe `on error` unter den Schritt, der fehlschlägt, und darin `sleep 30s` und `fail`.
@@ -132,6 +151,9 @@ trial-cure = { $rule ->
     [batch] Schreibe `on conflict do nothing`, oder sende die fehlgeschlagenen Einträge einzeln noch einmal.
     [claim] Prüfe in der Transaktion, die das Ergebnis schreibt, ob die Arbeit noch offen ist: Markiere ihre Zeile nur dann, etwa mit `n = update … where … and status <> 'done'` und deiner eigenen Spalte. Schreibe unter `if n = 0` die Zeilen `rollback` und `done`. Ist die Arbeit ein Aufruf, gib ihm einen Idempotenzschlüssel.
     [version] Gib jeder Nachricht eine Version, speichere sie in der Zeile, und schreibe nur eine neuere: `… where version < :m.version`.
+    [position] Lies nicht ab einer Position oder Uhrzeit. Markiere jede Zeile mit `update … set done = true where id = :row.id`, und wähle mit `where not done` aus.
+    [retention] Lösche nur, was erledigt ist: Ergänze das `delete` um eine Bedingung wie `and done`.
+    [either-order] Lass beide Anweisungen die Zeile anlegen: Schreibe die Änderung als `insert … on conflict (…) do update set …`, und beende das andere Insert mit `on conflict do nothing`.
     [single-delivery] Dieses Produkt stellt von selbst keine Nachricht erneut zu. Nimm eines, das es tut, oder schreibe `lease 30s` in die Zeile der Queue, wenn dein Code offene Nachrichten wie mit XAUTOCLAIM übernimmt.
     [mysql-duplicate-key] Beginne den Block `on duplicate` mit `rollback`.
    *[mysql-repeatable-read] Lies die Zeile mit `for update`, oder lies und schreibe sie in einer Anweisung.
@@ -140,6 +162,7 @@ trial-endless = Die Arbeit endet nie.
 doubt-if-longer-run = der Lauf länger dauert
 at-risk = Gefährdet
 design-fails-by = { $kind ->
+    [shutdown] scheitert, wenn ein Prozess beendet wird
     [slow-step] scheitert an einem langsamen Schritt
     [second-copy] scheitert an einer doppelten Nachricht
     [refusal] scheitert nach einem Fehler

@@ -158,7 +158,10 @@ why-closed-before = { $write }, bevor die Arbeit getan war. { $cause }, und nich
 why-closed-without-effect = { $write }, ohne die Arbeit getan zu haben.
 why-deleted-unsent = { $who } löschte die Zeile in { $place }, bevor sie verarbeitet war.
 why-acked-before = { $who } bestätigte die Nachricht, bevor die Arbeit getan war. { $cause }, und die Queue stellt sie nicht noch einmal zu.
-why-acked-after-failure = { $cause }. Die Nachricht wurde trotzdem bestätigt.
+why-acked-after-failure = { $count ->
+    [one] { $cause }. Die Nachricht wurde trotzdem bestätigt.
+   *[other] { $cause }, bei { $count } Versuchen. Nach dem letzten wurde die Nachricht trotzdem bestätigt.
+}
 why-stale-ack = { $who } bestätigte die Nachricht, als ihre { $lease } schon abgelaufen war, und die Queue nahm das an. So wurde die Nachricht gelöscht, während { $other } noch daran arbeitete.
 why-ack-of-duplicate = { $who } hielt die Nachricht für ein Duplikat und bestätigte sie, während { $other } noch daran arbeitete.
 why-recorded-alone = { $who } schrieb die Zeile in { $place } fest, bevor die Arbeit getan war. { $cause }, deshalb galt eine spätere Zustellung als Duplikat.
@@ -170,6 +173,7 @@ why-offset-passed = { $who } bestätigte eine spätere Nachricht, und in einer P
 why-poll-closed = { $who } fuhr herunter, und der Client schrieb den Offset hinter dem ganzen letzten Poll fest. Die Arbeit an dieser Nachricht hatte noch nicht begonnen.
 why-volatile-queue = { $place } hält Nachrichten nur im Arbeitsspeicher, und der Broker fiel aus.
 why-committed-late = Die Zeile wurde nach späteren Zeilen von { $place } festgeschrieben, als die Position von { $who } schon dahinter lag.
+why-uncalled-maker = Nur ein Handler von { $service } schreibt in { $place }, und nichts ruft ihn auf.
 why-no-maker = Kein Service schreibt in { $place }.
 why-no-route = { $who } schrieb es nach { $place }, und kein Service bringt von dort etwas nach { $effect }.
 why-key-exists = { $who } führte { $step } aus, aber { $place } hatte schon eine Zeile mit demselben Schlüssel, deshalb wurde nichts geschrieben.

@@ -211,7 +211,7 @@ assumes-deduplication = Gilt nur, wenn { $broker } Nachrichten verwirft, deren I
 assumes-phases = Hält nur, weil die Timer günstig liegen. In diesem Fall endet es als „{ $verdict }“: { $case }.
 assumes-unshifted = Die Timer von { $services } wurden nicht gegeneinander verschoben.
 assumes-client = { $rule ->
-    [dead-letters] Hält nur, wenn jemand Dead Letters zurückholt: Ein Ausfall kann die Versuche einer fehlerfreien Nachricht verbrauchen, die dann in der Dead-Letter-Queue liegt.
+    [dead-letters] Hält nur, wenn jemand Dead Letters zurückholt: Ein Ausfall kann die Versuche einer fehlerfreien Nachricht verbrauchen, die dann dort liegt, wo das Design sie beim Aufgeben ablegt.
     [known-ids] Nimmt an, dass JetStream die Ids bestätigter Nachrichten nach einem Neustart noch kennt; ein Stream mit Work-Queue- oder Interest-Retention vergisst sie.
     [redelivery-delay] Nimmt an, dass Artemis kein `redelivery-delay` hat; mit einem überholen spätere Nachrichten eine fehlgeschlagene, auch in einer Gruppe.
     [closed-session] Nimmt an, dass jedes Beenden als Zustellung zählt; Service Bus zählt sie nicht, wenn eine Session geschlossen wird, und die Nachricht blockiert ihre Session weiter.

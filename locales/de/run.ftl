@@ -7,6 +7,10 @@ language-name = Deutsch
 decimal-sign = ,
 thousands-separator = .
 unit-day = T
+whole-days = { $days ->
+    [one] 1 Tag
+   *[other] { $days } Tage
+}
 second-of-run = Sekunde { $number }
 step-again = { $step } ({ $n }. Mal)
 event-for-message = { $step }, Nachricht { $message }

@@ -111,6 +111,11 @@ bound-doubt = { $verdict ->
     [nothing-promised] Where the outcome is unknown, the promises leave open what a fault can break.
    *[other] Where the outcome is unknown, a run has no end, or ends while work is in progress.
 }
+# Arguments: $attempts, $time
+bound-outlasts = { $attempts ->
+    [one] One attempt outlasts no outage.
+   *[other] { $attempts } attempts outlast an outage of { $time }.
+}
 bound-out-of-work = The search reached its limit of work, so other values may fail or hold.
 
 bound-covers-crash = Covers one crash at any crash point, with a restart after 5 s.

@@ -131,8 +131,23 @@ doubt-if-refusal = { $who } gets an error { $place }
 doubt-if-lost-reply = { $who } gets no reply { $place }, although the request has taken effect
 # Arguments: $place, $who
 doubt-if-lost-request = { $who } gets no reply { $place }, because the request is lost
+# Arguments: $party, $place, $time, $who
+doubt-if-down = `{ $party }` goes down for { $time } while { $who } is { $place }
+# Arguments: $party, $place, $time, $who
+doubt-if-cut = { $who } cannot reach `{ $party }` for { $time } { $place }
 # Arguments: $place, $who
-doubt-if-unreachable = { $who } gets no connection { $place }
+doubt-if-shutdown = { $who } is asked to stop { $place }, as in a deployment
+# Arguments: $fault, $line
+doubt-counted-input = The promise in line { $line } counts on an input that a fault can stop, as `{ $fault }` does. Promise an effect `for each` row or message that the input has made, or let its caller try again.
+assumes-redelivery = Assumes that the broker delivers a message again without a limit.
+# Arguments: $columns, $line, $table
+doubt-undone-effect = The promise in line { $line } holds only because a row of `{ $table }` once had its value: `{ $columns }` is overwritten later. To check the end, promise that it `agrees with` its source.
+assumes-shorter-outages = Holds only if no outage lasts longer than { $time }, the age at which this design forgets a row or a message.
+# Arguments: $faults, $points, $time
+design-scope = { $points ->
+    [one] The one crash point holds
+   *[other] All { $points } crash points hold
+}, and { $faults } other faults, one at a time, of up to { $time }.
 
 ## Where a second copy comes from
 
@@ -157,6 +172,9 @@ correct-null-test = Write “{ $condition }”
 # Arguments: $condition, $damage
 trial-breaks = If { $condition }: { $damage }
 trial-cure = { $rule ->
+    [attempts] Give the queue a dead-letter queue, as in `attempts 3 dead NAME`, or remove its limit of `attempts`.
+    [outage] Do not give the work up after errors: remove any limit of attempts that the program counts, and end each `on error` block with `fail`. Or let that block put the work into a queue or table that `waiting in` names.
+    [time] If an age, deadline or expiry has run out meanwhile, let it apply only to work that is done, or set it above a day, as in `interval '2 days'` or `expires 2d`.
     [prefetched] Write `prefetch 1` in the `receive` line, or give the receiver an inbox.
     [open-messages] Write `ack m` also where the receiver skips a message.
     [abandon] Wait before the retry: below the step that fails, write `on error`, and in it `sleep 30s` and `fail`.
@@ -165,6 +183,9 @@ trial-cure = { $rule ->
     [batch] Write `on conflict do nothing`, or send the failed entries again, one by one.
     [claim] Check the claim in the transaction that writes the result: mark the row of the work only if it is still open, as in `n = update … where … and status <> 'done'` with your own column. Below `if n = 0` write `rollback` and `done`. If the work is a call, give it an idempotency key.
     [version] Give each message a version, store it in the row, and write only a newer one: `… where version < :m.version`.
+    [position] Do not read from a position or a time. Mark each row with `update … set done = true where id = :row.id`, and select `where not done`.
+    [retention] Delete only what is done: add a condition such as `and done` to the `delete`.
+    [either-order] Let either statement make the row: write the change as `insert … on conflict (…) do update set …`, and end the other insert with `on conflict do nothing`.
     [single-delivery] This product hands no message out again by itself. Use one that does, or, if your code claims pending messages as XAUTOCLAIM does, write `lease 30s` in the line of the queue.
     [mysql-duplicate-key] Begin the `on duplicate` block with `rollback`.
    *[mysql-repeatable-read] Read the row with `for update`, or read and write it in one statement.
@@ -173,6 +194,7 @@ trial-endless = The work never ends.
 doubt-if-longer-run = the run goes on for longer
 at-risk = At risk
 design-fails-by = { $kind ->
+    [shutdown] fails if a process is stopped
     [slow-step] fails if a step is slow
     [second-copy] fails if a message comes twice
     [refusal] fails after an error

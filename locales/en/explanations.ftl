@@ -251,7 +251,11 @@ why-closed-without-effect = { $write } without having done the work.
 why-deleted-unsent = { $who } deleted the row in { $place } before it was processed.
 # Arguments: $cause, $who
 why-acked-before = { $who } acknowledged the message before its work was done. { $cause }, and the queue does not deliver it again.
-why-acked-after-failure = { $cause }, and the message was acknowledged all the same.
+# Arguments: $cause, $count
+why-acked-after-failure = { $count ->
+    [one] { $cause }, and the message was acknowledged all the same.
+   *[other] { $cause } in { $count } attempts, and after the last one the message was acknowledged all the same.
+}
 # Arguments: $lease, $other, $who
 why-stale-ack = { $who } acknowledged the message after its { $lease } had ended, and the queue accepted that. So the message was deleted while { $other } was still working on it.
 # Arguments: $other, $who
@@ -270,6 +274,8 @@ why-poll-closed = { $who } shut down, and its client committed the offset behind
 why-volatile-queue = { $place } keeps its messages only in memory, and the broker went down.
 # Arguments: $place, $who
 why-committed-late = The row was committed after later rows of { $place }, when the position of { $who } was already past it.
+# Arguments: $place, $service
+why-uncalled-maker = Only a handler of { $service } writes to { $place }, and nothing calls it.
 why-no-maker = No service writes to { $place }.
 # Arguments: $effect, $place, $who
 why-no-route = { $who } wrote it to { $place }, and no service takes anything from there towards { $effect }.

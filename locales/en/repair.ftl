@@ -226,7 +226,7 @@ assumes-deduplication = Holds only if { $broker } drops a message whose id the q
 assumes-phases = Holds only by luck of timing. It ends as “{ $verdict }” in this case: { $case }.
 assumes-unshifted = The timers of { $services } were not shifted against each other.
 assumes-client = { $rule ->
-    [dead-letters] Holds only if somebody brings dead letters back: an outage can use up the attempts of a sound message, which then moves to the dead-letter queue.
+    [dead-letters] Holds only if somebody brings dead letters back: an outage can use up the attempts of a sound message, which then rests where the design puts it on giving up.
     [known-ids] Assumes that JetStream still knows the ids of acknowledged messages after a restart; a work-queue or interest stream forgets them.
     [redelivery-delay] Assumes that Artemis has no `redelivery-delay`; with one, later messages pass a failed one, also within a group.
     [closed-session] Assumes that each exit counts as a delivery; Service Bus does not count it when a session is closed, so the message keeps blocking its session.

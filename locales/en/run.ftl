@@ -8,6 +8,10 @@ language-name = English
 decimal-sign = .
 thousands-separator = ,
 unit-day = d
+whole-days = { $days ->
+    [one] one day
+   *[other] { $days } days
+}
 second-of-run = second { $number }
 # A step that is executed again: "commit (2nd time)".
 # Arguments: $n, $step

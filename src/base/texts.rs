@@ -13,7 +13,7 @@ mod time;
 pub use number::{Grouped, Number, grouped};
 use std::fmt::Display;
 pub(crate) use time::time_of_run;
-pub use time::{duration, instant, rough_duration};
+pub use time::{duration, instant, rough_duration, round_duration};
 
 include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 

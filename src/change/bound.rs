@@ -8,6 +8,7 @@
 
 mod kind;
 mod number;
+mod outage;
 mod outcome;
 mod places;
 mod reason;

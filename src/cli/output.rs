@@ -11,6 +11,7 @@ use crate::export::json::{SearchReport, SetReport};
 use crate::judge::verdict::{self, Assessment, Verdict};
 use crate::model::draft::Draft;
 use crate::model::program::{Fault, RESTART_DEFAULT, Scenario};
+use crate::search::DesignResult;
 use crate::search::Doubt;
 use crate::search::{CrashHarm, KEPT_MAX};
 use serde::Serialize;
@@ -61,6 +62,28 @@ pub(super) struct WithVerdict<'a, R> {
     #[serde(flatten)]
     pub report: &'a R,
     pub verdict: &'static str,
+    pub scope: Option<ScopeReport>,
+}
+
+/// What a design that holds was checked with.
+#[derive(Clone, Serialize)]
+pub struct ScopeReport {
+    crash_points: usize,
+    other_faults: usize,
+    longest_fault_ms: i64,
+    pub sentence: String,
+}
+
+impl ScopeReport {
+    pub(super) fn of(result: &DesignResult) -> Option<ScopeReport> {
+        let scope = result.scope?;
+        Some(ScopeReport {
+            crash_points: result.outcomes.points.len(),
+            other_faults: scope.faults,
+            longest_fault_ms: scope.longest,
+            sentence: result.scope_sentence(Language::En)?,
+        })
+    }
 }
 
 /// A report with the features of other systems that its design relies on, and with its doubts.

@@ -9,7 +9,7 @@ use super::check::{Crashes, print_swept};
 use super::crash_points::{SharedSweep, short_sweep, why_unknown};
 use super::doubts::{self, DoubtReport, unfinished};
 use super::options::EventsOption;
-use super::output::{WithAssumptions, WithVerdict};
+use super::output::{ScopeReport, WithAssumptions, WithVerdict};
 use super::source::ScenarioArgument;
 use super::terminal::{painted, set_doubt, style_of};
 use super::workers::{Threads, Workers};
@@ -138,6 +138,7 @@ impl SweepCommand {
                     out,
                     text,
                     &WithVerdict {
+                        scope: None,
                         report: &report,
                         verdict,
                     },
@@ -239,6 +240,7 @@ impl SweepCommand {
                     report: &WithVerdict {
                         report: &report,
                         verdict: result.verdict.name(),
+                        scope: ScopeReport::of(result),
                     },
                     assumptions,
                     doubts: &DoubtReport::all(&result.doubts, Language::En),
@@ -253,6 +255,7 @@ impl SweepCommand {
         } else {
             strip::print(out, points, verdicts)?;
         }
+        output::notes(out, result.scope_sentence(Language::En).as_slice())?;
         output::notes(out, assumptions)?;
         output::notes(
             out,

@@ -43,7 +43,7 @@ pub use unmet_conditions::UnmetCondition;
 
 use crate::base::fact::{Fact, INITIAL, Log, Stamp};
 use crate::base::limits;
-use crate::base::value::{Name, Row, Value};
+use crate::base::value::{Millis, Name, Row, Value};
 use crate::model::expression::{ErrorClass, Failure, Scope};
 use crate::model::sql::{DatabaseSchema, Select, Statement, TableSchema};
 use locks::Wait;
@@ -80,6 +80,8 @@ pub struct Database {
     visited: u64,
     /// Statements whose result depended on more than the rows.
     volatile_reads: u64,
+    /// The first time at which a comparison with the clock gets another result.
+    clock_matters_at: Option<Millis>,
     /// A statement was ended at the limit of steps.
     has_exceeded_steps: bool,
     /// Number of the last `gen_random_uuid()`.
@@ -144,6 +146,7 @@ impl Database {
             waits: 0,
             visited: 0,
             volatile_reads: 0,
+            clock_matters_at: None,
             has_exceeded_steps: false,
             uuids: 0,
             id_series: schema.id_series,
@@ -392,6 +395,10 @@ impl Database {
         self.volatile_reads
     }
 
+    pub(in crate::engine) fn clock_matters_at(&self) -> Option<Millis> {
+        self.clock_matters_at
+    }
+
     /// Runs or resumes a statement. Commits it if it is outside `begin`.
     #[allow(clippy::too_many_arguments)]
     fn run(
@@ -407,7 +414,11 @@ impl Database {
         let mut outcome = execution.run(self, schema, session, statement, parameters, stamp.at);
         let meter = std::mem::take(&mut execution.meter);
         self.visited += meter.work();
-        self.volatile_reads += u64::from(meter.is_volatile.get());
+        // When that time has come, it counts as a change. So each poller looks again, and tells its next such time.
+        let has_come = self.clock_matters_at.take_if(|time| *time <= stamp.at).is_some();
+        let next = meter.holds_for.get().map(|time| stamp.at.saturating_add(time));
+        self.clock_matters_at = self.clock_matters_at.into_iter().chain(next).min();
+        self.volatile_reads += u64::from(has_come || meter.is_volatile.get() || meter.clock_reads.get() != 0);
         if meter.is_exceeded() {
             self.has_exceeded_steps = true;
             outcome = Err(Failure::too_many_steps().into());

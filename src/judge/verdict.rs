@@ -99,10 +99,15 @@ pub(crate) use subject::shown_key;
 pub(crate) use undisturbed::unused_promises;
 pub(crate) use uuid_names::UuidNames;
 
+/// The index of a promise, and the kind of its finding.
+pub(crate) type BrokenHow = (usize, FindingKind);
+
 /// Results that do not count against a design.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tolerance {
     pub findings: Vec<FindingKind>,
+    /// Indices of promises that do not count.
+    pub promises: Vec<usize>,
     /// Accepts faults that do not strike, because they were written for another design or value. The caller must report them.
     pub missed_faults: bool,
     /// Does not continue a run that holds at its `until`. For callers that only look for a breach: this is most of the work of such a run.

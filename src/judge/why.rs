@@ -67,6 +67,8 @@ pub struct Explanation {
     names_interrupted_step: bool,
     /// No cause is known, so no event is decisive.
     pub(crate) is_unknown: bool,
+    /// A key of the message `trial-cure`, if the cause has a usual one.
+    pub(crate) cure: Option<&'static str>,
 }
 
 impl Explanation {
@@ -141,6 +143,10 @@ impl<'a> Explainer<'a> {
             events: decisive.into_iter().chain(others).collect(),
             named: reason.events.clone(),
             is_unknown: reason.signs.contains(&Sign::Unknown),
+            cure: reason.signs.iter().find_map(|sign| match sign {
+                Sign::Cure(cure) => Some(*cure),
+                _ => None,
+            }),
             symptoms: symptom::symptoms(&case),
             places: reason.places,
             sentences: reason.sentences,

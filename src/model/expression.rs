@@ -446,6 +446,8 @@ pub trait Scope {
     fn clock(&self) -> Millis {
         self.now()
     }
+    /// One reading of the clock has only decided a comparison, which keeps its result for this time. `None`: for ever.
+    fn explain_clock(&self, _holds_for: Option<Millis>) {}
     /// The next value of `gen_random_uuid()`.
     fn uuid(&self) -> Value {
         Value::Null

@@ -12,9 +12,9 @@ use super::{Search, SearchAnswer, SearchQuery, TriedSet, events_with_fault};
 use crate::base::limits::HISTORY_EVENTS;
 use crate::base::meter::WorkMeter;
 use crate::base::translated::Translated;
-use crate::base::value::Millis;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{FaultFilter, World, end_of, run};
+use crate::judge::inputs_alone::InputsAlone;
 use crate::judge::verdict::{Breach, Finding, OtherRuns, Tolerance, Verdict, conclude};
 use crate::model::program::{Fault, FaultLocation, Point, Scenario};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -45,8 +45,6 @@ pub struct CheckOptions {
     pub(crate) events_max: EventLimit,
     /// Adds faults only at these places.
     pub(crate) among: Option<Rc<BTreeSet<FaultLocation>>>,
-    /// Time until a crashed process restarts, if it is not the usual one.
-    pub(crate) restart: Option<Millis>,
     /// Compares the end of each run with that of the run without a crash.
     pub(crate) compares: bool,
     /// Tries only a `sample` of the places of a long run.
@@ -74,7 +72,6 @@ impl CheckOptions {
             tolerance: Tolerance::default(),
             events_max: EventLimit::Usual,
             among: None,
-            restart: None,
             compares: false,
             sampling: None,
         }
@@ -139,6 +136,7 @@ pub struct CrashSweep {
     pub(super) comparison: Option<Rc<Comparison>>,
     /// Crashes that are still to compare.
     suspects: VecDeque<(Fault, OutcomePrint)>,
+    inputs: Rc<InputsAlone>,
     /// `None` when it is over.
     search: Option<Search>,
     /// See [`crate::engine::simulation::Trace::can_be_swept`].
@@ -287,6 +285,7 @@ impl CrashSweep {
             conditions: Translated::default(),
             proves_little: false,
             suspects: VecDeque::new(),
+            inputs: Rc::new(InputsAlone::new(scenario, standing, &options.tolerance, events_max)),
             search: (options.faults_max > 0).then(search),
             comparison,
             is_endless,
@@ -306,6 +305,7 @@ impl CrashSweep {
             conditions: self.conditions.clone(),
             comparison: self.comparison.clone(),
             suspects: VecDeque::new(),
+            inputs: Rc::clone(&self.inputs),
             search: None,
             short: self.short.clone(),
             ..*self
@@ -328,8 +328,17 @@ impl CrashSweep {
         let Some(search) = &mut self.search else {
             return self.compare_suspects(work);
         };
-        let (points, tally) = (&mut self.points, &mut self.tally);
+        let (points, tally, inputs) = (&mut self.points, &mut self.tally, &self.inputs);
+        let mut excused = Vec::new();
         let mut each = |tried: &TriedSet| {
+            let mut tried = tried.clone();
+            if let [crash @ Fault::Crash(point, Some(_))] = &*tried.faults
+                && tried.kind().is_some()
+                && inputs.excuses_crash(crash)
+            {
+                excused.push(point.clone());
+                (tried.verdict, tried.worst) = (Verdict::Healthy, None);
+            }
             // Larger combinations add nothing once a run has failed.
             if tried.faults.len() > 1 && !tally.failing.is_empty() {
                 return;
@@ -347,6 +356,9 @@ impl CrashSweep {
 
         self.suspects.extend(search.suspects.drain(..));
         for (point, breaches) in search.breaches.iter_mut().flat_map(|kept| kept.drain(..)) {
+            if excused.contains(&point) {
+                continue;
+            }
             let broken = breaches.iter().map(|breach| (breach.promise, breach.kind));
             self.tally.ways.add_run(Some(&point.step.service), broken);
             self.breaches.insert(point, breaches);

@@ -7,44 +7,44 @@
 //! 4. Every place of a fault was tried. A check that ends at its [`CheckLimits`] never says that the design holds.
 //! 5. Timing does not matter: the timers of all instances were shifted against each other, or the result names those that were not.
 //!
-//! A design that holds can still have doubts (`doubting`): a crash changes its outcome, or a variant of it fails (`trials`, `probe_plan`).
+//! A design that holds can still have doubts (`doubting`): a crash changes its outcome, or a variant of it fails (`trials`).
+//! It fails if any other single fault breaks a promise (`every_fault`).
 //!
 //! Whatever users see comes from [`DesignCheck::of`], which tries all of this, and gives one [`DesignResult`]. The other constructors and the methods
 //! `with_…` serve searches that try many designs; each variant is a sweep of its own.
 
+mod added_inputs;
 mod assumption;
 mod client_rules;
 mod copy_doubts;
 mod database_rules;
-mod distant_inputs;
 mod doubting;
-mod failing_requests;
+mod equal_lengths;
+mod every_fault;
+mod fault_lengths;
+mod fault_plan;
+mod fault_sweep;
+mod given_up;
 mod input_values;
 mod item_values;
-mod last_place;
-mod long_pauses;
-mod outages;
+mod moved_inputs;
 mod outcomes;
 mod parts;
-mod poller_races;
-mod probe;
-mod probe_plan;
 mod product_rules;
 mod results;
 mod rival;
 mod row_order;
-mod second_copy;
 mod second_item;
-mod slow_step;
 mod summary;
 mod trial_plan;
 mod trials;
 mod variant;
+mod variant_text;
 
 pub use assumption::Assumption;
 pub(crate) use database_rules::{database_assumptions, database_rules};
+pub(crate) use fault_plan::compared_faults;
 pub(crate) use outcomes::CrashOutcomes;
-pub(crate) use probe_plan::probe_faults;
 pub(crate) use second_item::causes;
 pub(crate) use summary::DesignResult;
 pub(crate) use summary::Unfinished;
@@ -120,7 +120,7 @@ pub struct DesignCheck {
     is_swept: bool,
     /// Still to try.
     variants: VecDeque<Variant>,
-    probe: Option<(Variant, CrashSweep)>,
+    running: Option<(Variant, CrashSweep)>,
     /// The variants that were tried. `None`: it cannot be made, or its run has no end.
     tried: Vec<(Variant, Option<RunTally>)>,
     failures: Vec<DesignFailure>,
@@ -193,7 +193,7 @@ impl DesignCheck {
             sweep,
             is_swept: false,
             variants: VecDeque::new(),
-            probe: None,
+            running: None,
             tried: Vec::new(),
             failures: Vec::new(),
             ends_at_breach: false,
@@ -343,7 +343,7 @@ impl DesignCheck {
     }
 
     fn end_if_over(&mut self) {
-        if self.is_swept && self.probe.is_none() {
+        if self.is_swept && self.running.is_none() {
             self.drop_needless_timings();
             if self.variants.is_empty() {
                 return self.end_as(CheckState::Done);
@@ -362,21 +362,21 @@ impl DesignCheck {
 
     /// Continues the sweep or that of a variant, or starts the next variant.
     fn step(&mut self, work: u64) {
-        let sweep = match &mut self.probe {
+        let sweep = match &mut self.running {
             Some((_, sweep)) => sweep,
             None if !self.is_swept => &mut self.sweep,
-            None => return self.start_variant(),
+            None => return self.start_variant(work),
         };
 
         let is_over = sweep.advance(work);
 
         self.is_swept |= is_over;
-        if let Some((variant, sweep)) = self.probe.take_if(|_| is_over) {
+        if let Some((variant, sweep)) = self.running.take_if(|_| is_over) {
             self.record(variant, Some(sweep.tally));
         }
     }
 
-    fn start_variant(&mut self) {
+    fn start_variant(&mut self, work: u64) {
         let Some(variant) = self.variants.pop_front() else {
             return;
         };
@@ -393,11 +393,10 @@ impl DesignCheck {
                 self.client_rules.extend(was_used.then_some(rule.name));
             }
             Variant::Doubts => self.plan_doubts(),
-            Variant::Probes => self.plan_probes(),
-            Variant::Probe(probe) => self.run_probe(&probe),
+            Variant::EveryFault => self.try_every_fault(work),
             Variant::Usage(point) => self.note_usage(point),
             _ => match self.subject.sweep_of(&variant) {
-                Some(sweep) => self.probe = Some((variant, sweep)),
+                Some(sweep) => self.running = Some((variant, sweep)),
                 None => self.record(variant, None),
             },
         }

@@ -15,10 +15,9 @@ use crate::judge::verdict::label::quoted;
 use crate::judge::verdict::{self, Finding, Verdict};
 use crate::language::edit;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Fault, FindingKind, Point, Program, PromiseKind, Relation, Scenario, Side};
-
-/// The restart of a deployment that hangs. A promise that only a longer one breaks is a doubt.
-pub(super) const LONG_RESTART: i64 = 600_000;
+use crate::model::program::{
+    Fault, FindingKind, Point, Program, PromiseKind, RESTART_DEFAULT, Relation, Scenario, Side,
+};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Doubt {
@@ -45,12 +44,14 @@ pub(crate) struct Doubt {
 
 /// The way in which the text of a run differs from that of the design, apart from its crash.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Case {
+pub(super) enum Condition {
     AsWritten,
     Timing,
     SecondItem,
     CloseItems,
-    LongRestart(Millis),
+    /// With the time until the restart, which is not the usual one.
+    Restart(Millis),
+    Shutdown,
     CrashDuringCall,
     /// With the line of the select.
     RowOrder(u32),
@@ -69,13 +70,13 @@ pub(super) enum Case {
     Prefetch(&'static str),
     /// The name of a default that no text can state, so its doubt has a line and no run.
     Rule(&'static str),
-    LongPause,
-    /// With the queue whose attempts it uses up.
-    Outage(Name),
+    Pause,
+    /// With the queue whose attempts it uses up, if it does.
+    Outage(Option<Name>),
     WithoutFaults,
     /// With the process that passes the slow one.
     SlowStep {
-        passer: String,
+        passer: Option<String>,
         inputs: Inputs,
     },
     SecondCopy(CopySource),
@@ -124,38 +125,35 @@ impl Doubt {
         }
     }
 
-    /// `text` and `scenario` are those of the case; `line` is one of the design. `holds`: false if its promises say too little.
+    /// `text` and `scenario` are those of the condition; `line` is one of the design. `holds`: false if its promises say too little.
     pub(super) fn of_run(
-        (case, text, scenario): (&Case, &str, &Scenario),
+        (condition, text, scenario): (&Condition, &str, &Scenario),
         fault: Option<&Fault>,
         harm: &Harm<'_>,
         (line, holds): (u32, bool),
     ) -> Doubt {
         let program = &scenario.program;
-        let condition = |language| {
-            let conditions = [
-                case.clause(language),
-                fault.and_then(|fault| fault_clause(fault, case, program, language)),
+        let clause = |language| {
+            let clauses = [
+                condition.clause(language),
+                fault.and_then(|fault| fault_clause(fault, condition, program, language)),
             ];
-            match conditions {
+            match clauses {
                 [Some(one), Some(other)] => texts::doubt_both(language, &one, &other),
                 [Some(only), None] | [None, Some(only)] => only,
                 [None, None] => texts::doubt_if_longer_run(language).to_owned(),
             }
         };
         let sentence = |language| {
-            let doubt = harm.sentence(&condition(language), holds, scenario, language);
-            match (case, case.cure(harm, scenario)) {
-                (Case::SecondCopy(source), _) => format!("{doubt} {}", source.sentence(language)),
-                (_, Some(cure)) => format!("{doubt} {}", texts::trial_cure(language, cure)),
-                (_, None) => doubt,
+            let doubt = harm.sentence(&clause(language), holds, scenario, language);
+            match condition {
+                Condition::SecondCopy(source) => format!("{doubt} {}", source.sentence(language)),
+                _ => doubt,
             }
         };
-        let needs_longer_restart = fault.is_some() && matches!(case, Case::LongRestart(time) if *time > LONG_RESTART);
         Doubt {
-            kind: case.kind(),
+            kind: condition.kind(),
             failure: match harm {
-                _ if needs_longer_restart => None,
                 Harm::Breach(finding) => Some(TrialFailure::of(finding, text, scenario)),
                 Harm::Endless => Some(TrialFailure::endless()),
                 Harm::Differences(_) => None,
@@ -164,7 +162,7 @@ impl Doubt {
                 Harm::Breach(finding) => Some(finding.kind),
                 Harm::Differences(_) | Harm::Endless => None,
             },
-            race: matches!(case, Case::SlowStep { .. }).then(|| Translated::new(condition)),
+            race: matches!(condition, Condition::SlowStep { .. }).then(|| Translated::new(clause)),
             subject: harm.subject(scenario),
             line,
             fault: fault.cloned(),
@@ -172,20 +170,44 @@ impl Doubt {
                 Harm::Differences(differences) => differences.to_vec(),
                 Harm::Breach(_) | Harm::Endless => Vec::new(),
             },
-            text: (!matches!(case, Case::PartitionOrder(_) | Case::Rule(_)))
+            text: (!matches!(condition, Condition::PartitionOrder(_) | Condition::Rule(_)))
                 .then(|| edit::with_only_crash(text, fault)),
             sentence: Translated::new(sentence),
-            condition: Translated::new(condition),
+            condition: Translated::new(clause),
         }
+    }
+
+    /// Appends the sentence of a cure. `cure` is a key of the message `trial-cure`.
+    pub(super) fn with_cure(mut self, cure: Option<&'static str>) -> Doubt {
+        if let Some(cure) = cure {
+            let sentence = |language| format!("{} {}", self.sentence.get(language), texts::trial_cure(language, cure));
+            self.sentence = Translated::new(sentence);
+        }
+        self
+    }
+
+    /// A promise that breaks if an input of the text never happens. `fault` stops that input.
+    pub(super) fn of_counted_input(text: &str, line: u32, fault: &Fault) -> Doubt {
+        let promise = text.lines().nth(line as usize - 1).unwrap_or_default();
+        Doubt::at_line(DoubtKind::LostInput, line, promise.trim(), |language| {
+            texts::doubt_counted_input(language, fault, &line)
+        })
+    }
+
+    /// Shows its run in another text of the same design.
+    pub(super) fn show_in(&mut self, text: &str) {
+        if self.text.is_some() {
+            self.text = Some(edit::with_only_crash(text, self.fault.as_ref()));
+        }
+    }
+
+    pub(super) fn is_about_endless_work(&self) -> bool {
+        self.failure.is_some() && self.breach.is_none()
     }
 
     /// True if its run has no crash: it comes from a slow step, a second copy or a request that fails.
     pub fn is_without_crash(&self) -> bool {
-        let is_race = matches!(
-            self.fault,
-            Some(Fault::Delay(..) | Fault::Pause(..) | Fault::DeliverAgain(_))
-        );
-        is_race || self.fault.as_ref().is_some_and(fails_request)
+        (self.fault.as_ref()).is_some_and(|fault| !matches!(fault, Fault::Crash(..) | Fault::Reorder(..)))
     }
 
     /// True if a slow step is enough to break a promise.
@@ -240,77 +262,86 @@ impl Doubt {
     }
 }
 
-impl Case {
+impl Condition {
     fn kind(&self) -> DoubtKind {
         match self {
-            Case::AsWritten => DoubtKind::Difference,
-            Case::Timing => DoubtKind::Timing,
-            Case::SecondItem | Case::CloseItems => DoubtKind::SecondItem,
-            Case::LongRestart(_) => DoubtKind::LongRestart,
-            Case::SlowStep { .. } | Case::LongPause => DoubtKind::SlowStep,
-            Case::SecondCopy(_) => DoubtKind::SecondCopy,
-            Case::Refusal => DoubtKind::Refusal,
-            Case::Outage(_) => DoubtKind::Outage,
-            Case::LostReply => DoubtKind::LostReply,
-            Case::LostRequest => DoubtKind::LostRequest,
-            Case::CrashDuringCall => DoubtKind::CrashDuringCall,
-            Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) | Case::PartitionOrder(_) => DoubtKind::Order,
-            Case::Product { .. } | Case::Prefetch(_) | Case::Rule(_) => DoubtKind::Product,
-            Case::WithoutFaults => DoubtKind::WithoutFaults,
+            Condition::AsWritten => DoubtKind::Difference,
+            Condition::Timing => DoubtKind::Timing,
+            Condition::SecondItem | Condition::CloseItems => DoubtKind::SecondItem,
+            Condition::Restart(..RESTART_DEFAULT) => DoubtKind::Timing,
+            Condition::Restart(_) => DoubtKind::LongRestart,
+            Condition::Shutdown => DoubtKind::Shutdown,
+            Condition::SlowStep { .. } | Condition::Pause => DoubtKind::SlowStep,
+            Condition::SecondCopy(_) => DoubtKind::SecondCopy,
+            Condition::Refusal => DoubtKind::Refusal,
+            Condition::Outage(_) => DoubtKind::Outage,
+            Condition::LostReply => DoubtKind::LostReply,
+            Condition::LostRequest => DoubtKind::LostRequest,
+            Condition::CrashDuringCall => DoubtKind::CrashDuringCall,
+            Condition::RowOrder(_)
+            | Condition::MessageOrder
+            | Condition::Partitions(_)
+            | Condition::PartitionOrder(_) => DoubtKind::Order,
+            Condition::Product { .. } | Condition::Prefetch(_) | Condition::Rule(_) => DoubtKind::Product,
+            Condition::WithoutFaults => DoubtKind::WithoutFaults,
         }
     }
 
     /// The key of the message `trial-cure`, for the failures that *Fix it* may have no offer for.
-    fn cure(&self, harm: &Harm<'_>, scenario: &Scenario) -> Option<&'static str> {
+    pub(super) fn cure(&self, harm: &Harm<'_>, scenario: &Scenario) -> Option<&'static str> {
         let breach = match harm {
             Harm::Breach(finding) => Some((finding.kind, &scenario.promises[finding.promise].kind)),
             Harm::Differences(_) | Harm::Endless => None,
         };
         match (self, breach) {
-            (Case::Rule(rule), _) => Some(rule),
-            (Case::Product { redelivers: false, .. }, _) => Some("single-delivery"),
-            (Case::LongPause | Case::MessageOrder, Some((_, PromiseKind::Agree { .. })))
-            | (Case::LongPause, Some((FindingKind::OutOfOrder, _)))
-            | (Case::MessageOrder, Some((FindingKind::WrongValue, _))) => Some("version"),
-            (Case::LongPause, Some((FindingKind::Duplicate | FindingKind::WrongValue, _))) => Some("claim"),
+            (Condition::Rule(rule), _) => Some(rule),
+            (Condition::Product { redelivers: false, .. }, _) => Some("single-delivery"),
+            (Condition::Outage(Some(_)), _) => Some("attempts"),
+            (Condition::Outage(None), Some((FindingKind::Lost | FindingKind::Stuck, _))) => Some("outage"),
+            (Condition::Pause | Condition::MessageOrder, Some((_, PromiseKind::Agree { .. })))
+            | (Condition::Pause, Some((FindingKind::OutOfOrder, _)))
+            | (Condition::MessageOrder, Some((FindingKind::WrongValue, _))) => Some("version"),
+            (Condition::Pause, Some((FindingKind::Duplicate | FindingKind::WrongValue, _))) => Some("claim"),
+            (Condition::Restart(time), Some(_)) if *time > RESTART_DEFAULT => Some("time"),
             _ => None,
         }
     }
 
     fn clause(&self, language: Language) -> Option<String> {
         Some(match self {
-            Case::AsWritten
-            | Case::LongRestart(_)
-            | Case::CrashDuringCall
-            | Case::SecondCopy(_)
-            | Case::Refusal
-            | Case::LongPause
-            | Case::Outage(_)
-            | Case::LostReply
-            | Case::LostRequest => {
+            Condition::AsWritten
+            | Condition::Restart(_)
+            | Condition::Shutdown
+            | Condition::CrashDuringCall
+            | Condition::SecondCopy(_)
+            | Condition::Refusal
+            | Condition::Pause
+            | Condition::Outage(_)
+            | Condition::LostReply
+            | Condition::LostRequest => {
                 return None;
             }
-            Case::SlowStep { inputs, .. } => match inputs {
+            Condition::SlowStep { inputs, .. } => match inputs {
                 Inputs::AsWritten => return None,
                 Inputs::WithSecondItem => texts::doubt_if_second_item(language).to_owned(),
                 Inputs::Moved => texts::doubt_if_moved_input(language).to_owned(),
             },
-            Case::Timing => texts::doubt_if_timing(language).to_owned(),
-            Case::SecondItem => texts::doubt_if_second_item(language).to_owned(),
-            Case::CloseItems => texts::doubt_if_close_items(language).to_owned(),
-            Case::RowOrder(line) => texts::doubt_if_row_order(language, line),
-            Case::MessageOrder => texts::doubt_if_message_order(language).to_owned(),
-            Case::Partitions(queue) => texts::doubt_if_partitions(language, queue),
-            Case::PartitionOrder(queue) => texts::doubt_if_partition_order(language, queue),
-            Case::Product { broker, rules, .. } => texts::doubt_if_product(language, broker, rules),
-            Case::Prefetch(product) => texts::doubt_if_prefetch(language, product),
-            Case::Rule(rule) => texts::doubt_if_rule(language, rule).to_string(),
-            Case::WithoutFaults => texts::doubt_if_without_faults(language).to_owned(),
+            Condition::Timing => texts::doubt_if_timing(language).to_owned(),
+            Condition::SecondItem => texts::doubt_if_second_item(language).to_owned(),
+            Condition::CloseItems => texts::doubt_if_close_items(language).to_owned(),
+            Condition::RowOrder(line) => texts::doubt_if_row_order(language, line),
+            Condition::MessageOrder => texts::doubt_if_message_order(language).to_owned(),
+            Condition::Partitions(queue) => texts::doubt_if_partitions(language, queue),
+            Condition::PartitionOrder(queue) => texts::doubt_if_partition_order(language, queue),
+            Condition::Product { broker, rules, .. } => texts::doubt_if_product(language, broker, rules),
+            Condition::Prefetch(product) => texts::doubt_if_prefetch(language, product),
+            Condition::Rule(rule) => texts::doubt_if_rule(language, rule).to_string(),
+            Condition::WithoutFaults => texts::doubt_if_without_faults(language).to_owned(),
         })
     }
 }
 
-fn fault_clause(fault: &Fault, case: &Case, program: &Program, language: Language) -> Option<String> {
+fn fault_clause(fault: &Fault, condition: &Condition, program: &Program, language: Language) -> Option<String> {
     let location = fault.location();
     let step = location.step()?;
     let who = program.instance_name(program.instance(&step.service, step.instance)?);
@@ -324,12 +355,17 @@ fn fault_clause(fault: &Fault, case: &Case, program: &Program, language: Languag
             language,
         )
     };
-    Some(match (fault, case) {
-        (Fault::Crash(point, _), Case::LongRestart(time)) => {
+    Some(match (fault, condition) {
+        (Fault::Crash(point, _), Condition::Restart(time)) => {
             texts::doubt_if_long_crash(language, &place(point.side), &texts::duration(*time, language), &who)
         }
         (Fault::Crash(point, _), _) => texts::doubt_if_crash(language, &place(point.side), &who),
-        (Fault::Delay(_, time), Case::SlowStep { passer, .. }) => {
+        (
+            Fault::Delay(_, time),
+            Condition::SlowStep {
+                passer: Some(passer), ..
+            },
+        ) => {
             let passer = if *passer == who {
                 texts::doubt_other_pass(language)
             } else {
@@ -346,24 +382,30 @@ fn fault_clause(fault: &Fault, case: &Case, program: &Program, language: Languag
         (Fault::Delay(_, time) | Fault::Pause(_, time), _) => {
             texts::doubt_if_pause(language, &place(Side::Before), &texts::duration(*time, language), &who)
         }
-        (Fault::Down(party, _, time), Case::Outage(queue)) => {
+        (Fault::Stop(..), _) => texts::doubt_if_shutdown(language, &place(Side::Before), &who),
+        (Fault::Down(party, _, time), Condition::Outage(Some(queue))) => {
             texts::doubt_if_outage(language, party, queue, &texts::duration(*time, language), &who)
         }
         (Fault::DeliverAgain(_), _) => texts::doubt_if_second_copy(language, &who),
         (Fault::Refuse(_), _) => texts::doubt_if_refusal(language, &place(Side::During), &who),
         (Fault::LoseReply(_), _) => texts::doubt_if_lost_reply(language, &place(Side::During), &who),
         (Fault::LoseRequest(_), _) => texts::doubt_if_lost_request(language, &place(Side::During), &who),
-        (Fault::Down(..), _) => texts::doubt_if_unreachable(language, &place(Side::During), &who),
+        (Fault::Down(party, _, time), _) => texts::doubt_if_down(
+            language,
+            party,
+            &place(Side::Before),
+            &texts::duration(*time, language),
+            &who,
+        ),
+        (Fault::Cut(_, party, _, time), _) => texts::doubt_if_cut(
+            language,
+            party,
+            &place(Side::Before),
+            &texts::duration(*time, language),
+            &who,
+        ),
         _ => return None,
     })
-}
-
-/// True for a fault that gives the sender of a request an error.
-pub(super) fn fails_request(fault: &Fault) -> bool {
-    matches!(
-        fault,
-        Fault::LoseReply(_) | Fault::LoseRequest(_) | Fault::Refuse(_) | Fault::Down(..)
-    )
 }
 
 impl Harm<'_> {

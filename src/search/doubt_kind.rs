@@ -8,6 +8,7 @@ pub enum DoubtKind {
     Timing,
     SecondItem,
     LongRestart,
+    Shutdown,
     SlowStep,
     SecondCopy,
     Refusal,
@@ -19,6 +20,8 @@ pub enum DoubtKind {
     Product,
     WithoutFaults,
     UnusedPromise,
+    LostInput,
+    UndoneEffect,
     InvalidJson,
     Spelling,
 }
@@ -31,6 +34,7 @@ impl DoubtKind {
             DoubtKind::Timing => "timing",
             DoubtKind::SecondItem => "second-item",
             DoubtKind::LongRestart => "long-restart",
+            DoubtKind::Shutdown => "shutdown",
             DoubtKind::SlowStep => "slow-step",
             DoubtKind::SecondCopy => "second-copy",
             DoubtKind::Refusal => "refusal",
@@ -42,6 +46,8 @@ impl DoubtKind {
             DoubtKind::Product => "product",
             DoubtKind::WithoutFaults => "without-faults",
             DoubtKind::UnusedPromise => "unused-promise",
+            DoubtKind::LostInput => "lost-input",
+            DoubtKind::UndoneEffect => "undone-effect",
             DoubtKind::InvalidJson => "invalid-json",
             DoubtKind::Spelling => "spelling",
         }

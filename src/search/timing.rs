@@ -173,7 +173,7 @@ impl Timing {
 pub(super) fn can_matter(outline: &Outline<'_>, program: &Program) -> bool {
     let reached = |timer: &Timer<'_, '_>| {
         let is_own = |block: &TriggerBlock| block.service(program).name == timer.service().into();
-        reached_from(program, TriggerBlock::all(program).filter(is_own).collect())
+        reached_from(program, TriggerBlock::all(program).filter(is_own).collect(), false)
     };
     let reached = Vec::from_iter(timers(outline).iter().map(reached));
     let meets_later = |index: usize| {
@@ -185,8 +185,9 @@ pub(super) fn can_matter(outline: &Outline<'_>, program: &Program) -> bool {
     (0..reached.len()).any(meets_later) || !Timer::unshifted(outline).is_empty()
 }
 
-/// The relations that these blocks use, and those of the blocks that take their messages, changes and calls.
-fn reached_from(program: &Program, mut blocks: Vec<TriggerBlock>) -> Vec<Relation> {
+/// The relations that these blocks use, and those of the blocks that take their messages, changes and calls. `with_polls` also follows
+/// their rows to the pollers that read them.
+pub(super) fn reached_from(program: &Program, mut blocks: Vec<TriggerBlock>, with_polls: bool) -> Vec<Relation> {
     let (mut relations, mut next) = (Vec::new(), 0);
     while let Some(&block) = blocks.get(next) {
         next += 1;
@@ -197,6 +198,9 @@ fn reached_from(program: &Program, mut blocks: Vec<TriggerBlock>) -> Vec<Relatio
                 (Request::CallService { service, .. }, _) => other.service == *service,
                 (_, TriggerKind::Receive { .. } | TriggerKind::Follow { .. }) => {
                     written.contains(&other.inputs(program)[0])
+                }
+                (_, TriggerKind::Every(_)) if with_polls => {
+                    other.inputs(program).iter().any(|read| written.contains(read))
                 }
                 _ => false,
             };

@@ -1,11 +1,9 @@
 //! The ways in which a design fails: which promise breaks how, and after whose crash.
 
 use crate::base::value::Name;
+use crate::judge::verdict::BrokenHow;
 use crate::model::program::FindingKind;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The index of a promise, and the kind of its finding.
-pub(crate) type BrokenHow = (usize, FindingKind);
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct WayToFail {

@@ -152,10 +152,11 @@ fn a_warning_says_its_fault_in_words() {
 
 #[test]
 fn a_race_gets_its_lock_before_a_key_that_would_hide_it() {
-    let mut model = opened(include_str!(
-        "../fixtures/public-reports/double-click-refunds-twice.crash"
+    let mut model = opened(concat!(
+        include_str!("../fixtures/public-reports/double-click-refunds-twice.crash"),
+        include_str!("../fixtures/offers/second-flaw.txt")
     ));
-    assert_eq!(with_first_offer(&mut model).name, "Lock rows");
+    assert_eq!(with_first_offer(&mut model).name, "Lock rows in Window");
 }
 
 #[test]

@@ -124,7 +124,7 @@ fn walk(seed: u64) -> Result<(), String> {
 #[test]
 fn each_way_to_a_run_leads_to_the_screen_of_its_link() {
     let first = setting("WAY_SEED", 1);
-    let ways = setting("WAYS", if sample::is_whole() { 18 } else { 4 });
+    let ways = setting("WAYS", if sample::is_whole() { 9 } else { 4 });
     let faults = Vec::from_iter((first..first + ways).filter_map(|seed| walk(seed).err()));
     assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
 }

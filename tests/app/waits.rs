@@ -115,7 +115,6 @@ fn checks_of_idle_and_of_repeated_work_are_bounded() {
     let duplicate = Verdict::Broken(FindingKind::Duplicate);
     for (text, verdict, work_max) in [
         (LEASE_TOKEN, Verdict::Healthy, 800_000),
-        (GROWTH, Verdict::Healthy, 50_000),
         (HEARTBEAT, Verdict::Unknown, 20_000),
         // A crash between the call and its acknowledgement repeats the call.
         (nacks, duplicate, 600_000),
@@ -125,6 +124,28 @@ fn checks_of_idle_and_of_repeated_work_are_bounded() {
         let sweep = within(work_max, || crashpoint::load(text).expect("a scenario").sweep());
         assert_eq!(sweep.verdict(), verdict, "{text}");
     }
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
+fn the_work_of_a_check_grows_only_with_its_faults() {
+    use crashpoint::search::{CheckLimits, DesignCheck};
+    let scenario = crashpoint::language::parse(GROWTH).expect("a scenario").into();
+    let meter = WorkMeter::start();
+    let crashes = within(50_000, || {
+        DesignCheck::new(&scenario, &[], CheckLimits::events(10_000)).finish()
+    });
+    let of_point = meter.spent() / crashes.count().expect("a count").points as u64;
+
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/fixtures/waits/growth-base.crash");
+    let output = crate::program::command().args(["sweep", "--json", path]).output();
+    let report: serde_json::Value = serde_json::from_slice(&output.expect("it starts").stdout).expect("JSON");
+    let faults = report["scope"]["other_faults"].as_u64().expect("a scope");
+    // A fault that lasts has a longer run than a crash.
+    let sweep = within(50_000 + faults * 2 * of_point, || {
+        crashpoint::load(GROWTH).expect("a scenario").sweep()
+    });
+    assert_eq!(sweep.verdict(), Verdict::Healthy);
 }
 
 #[test]

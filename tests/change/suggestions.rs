@@ -58,7 +58,6 @@ const DIFFERENT: &[(&str, &str)] = &[
         "saga saga-ok",
         "a refund is owed only if there is no parcel, and nothing suggests an `unless`",
     ),
-    ("I4", "the value of a counter is promised"),
     ("C02 C61", "an update is the cause or the effect"),
     ("C55-ok", "the subscription is taken for the cause of its web hooks"),
     ("C06", "the message must be gone, too, although it had its effect"),

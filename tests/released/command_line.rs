@@ -12,11 +12,12 @@ const OUT: &str = "$OUT";
 const COPY: &str = "$COPY";
 
 /// These ended with 0 although a trial of their design breaks a promise, or a block of another language has a design that fails. They now end with 1.
-const CORRECTED: [(&str, &str); 7] = [
+const CORRECTED: [(&str, &str); 8] = [
     ("837fcbb", "sweep designs/marks-all.crash --json"),
     ("60d20b0", "check designs"),
     ("60d20b0", "check inputs/answer.md"),
     ("cf6f4ef", "check designs"),
+    ("cf6f4ef", "check inputs/pasted.crash --strict"),
     ("597a18e", "check designs/retry.crash"),
     ("48f13aa", "check designs/request.crash"),
     ("48f13aa", "check designs/request.crash --format json"),

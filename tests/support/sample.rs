@@ -46,7 +46,12 @@ pub fn slow_distance() -> usize {
     if is_whole() { SLOW_DISTANCE } else { DISTANCE }
 }
 
-/// As [`presets`], for such a test.
+/// The cases of a test that searches for offers or tries every fault in each: a third, or with `CRASHPOINT_EXHAUSTIVE=1` all.
+pub fn third<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    cases.into_iter().step_by(if is_exhaustive() { 1 } else { 3 })
+}
+
+/// As [`presets`], for a test that is slow for each preset.
 pub fn slow_presets() -> Vec<&'static Preset> {
     with_distance(slow_distance())
 }

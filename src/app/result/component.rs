@@ -188,6 +188,7 @@ fn reason(props: &VerdictProps, more: Html) -> Html {
             <span class="verdict-doubts">{ caveats(&verdict.draft, true) }</span>
             <span class="verdict-others">{ caveats(&verdict.others, false) }</span>
             <span class="verdict-assumption">{ caveats(&verdict.design.assumptions, false) }</span>
+            <span class="verdict-scope">{ caveats(&verdict.design.scope, false) }</span>
             <span class="verdict-ended">{ caveats(verdict.ended.as_deref().unwrap_or_default(), !is_decided) }</span>
             { more }
         </p>

@@ -53,6 +53,15 @@ pub fn duration(time: i64, language: Language) -> String {
     }
 }
 
+/// [`duration`], for a sentence that states a limit: `4 min`, `7 days`.
+pub fn round_duration(time: i64, language: Language) -> String {
+    match time {
+        60_000..600_000 if time % 60_000 == 0 => format!("{} min", time / 60_000),
+        86_400_000.. if time % 86_400_000 == 0 => super::whole_days(language, &((time / 86_400_000) as u32)),
+        _ => duration(time, language),
+    }
+}
+
 /// [`duration`] rounded to at most four characters and a unit.
 pub fn rough_duration(time: i64, language: Language) -> String {
     let rounded = match time {

@@ -3,6 +3,7 @@
 use super::reason::BorderReason;
 use super::{Number, Outcome, Scale, ValueRange, Witness};
 use crate::base::translated::Translated;
+use crate::base::value::Millis;
 use crate::change::edits::Offer;
 use crate::judge::verdict::Verdict;
 
@@ -40,6 +41,8 @@ pub(super) struct Notes {
     pub missed: Translated,
     /// A trial that a recommended value fails.
     pub failed_trial: Translated,
+    /// Numbers of attempts, each with the outage that it outlasts.
+    pub outlasted: Vec<(u32, Millis)>,
     /// The reason why there is no repair.
     pub remark: Translated,
     /// The verdict of the first value whose outcome is unknown.

@@ -4,6 +4,7 @@ mod borders;
 mod view;
 
 use super::number::all_numbers;
+use super::outage::outlasted;
 use super::reason::{BorderReason, reason};
 use super::samples::{OtherChange, Samples, TrialKey};
 use super::scale::{SECOND, TIME_MAX};
@@ -64,6 +65,8 @@ pub struct BoundSearch {
     recommended: Vec<(i64, DesignCheck)>,
     /// A recommended value, and a trial that it fails.
     failed_trial: Option<(i64, Doubt)>,
+    /// Numbers of attempts, each with the outage that it outlasts.
+    outlasted: Vec<(u32, Millis)>,
     stage: BoundStage,
     /// The limit of work kept a value from being tried.
     is_cut: bool,
@@ -109,6 +112,7 @@ impl BoundSearch {
             help: None,
             recommended: Vec::new(),
             failed_trial: None,
+            outlasted: Vec::new(),
             stage: BoundStage::Values,
             is_cut: false,
             work: 0,
@@ -268,20 +272,25 @@ impl BoundSearch {
         Ok(())
     }
 
-    /// Plans the whole check of each value at which a range that holds ends, or else of the value in the text.
+    /// Plans the whole check of each value at which a range that holds ends, and of the value in the text.
     fn start_trials(&mut self) {
         let bound = self.bound();
         let borders = bound.rows.last().into_iter().flat_map(|row| &row.borders);
         let ends = borders.filter_map(|border| Some(border.sides()?.0.value));
         let mut values = Vec::from_iter(ends);
-        if values.is_empty() && bound.own == Outcome::Holds {
-            values.extend(self.number.value);
+        if bound.own == Outcome::Holds {
+            let written = self.number.value.filter(|value| !values.contains(value));
+            values.splice(0..0, written);
         }
         for value in values {
             let text = self.number.with_value(&self.text, value);
             let Some(scenario) = language::parse_if_valid(&text) else {
                 continue;
             };
+            if self.number.kind == NumberKind::Attempts {
+                let time = outlasted(&scenario, &self.number.subject);
+                self.outlasted.extend(u32::try_from(value).ok().zip(time));
+            }
             let faults = scenario.bare_faults();
             let options = CheckOptions::with_foreign_faults(&faults);
             let check = DesignCheck::of(&text, &Rc::new(scenario), options, CheckLimits::QUICK);

@@ -63,6 +63,13 @@ impl Bound {
                 .doubt
                 .map(|verdict| texts::bound_doubt(language, verdict.slug()).to_owned()),
         );
+        for (attempts, time) in &self.notes.outlasted {
+            sentences.push(texts::bound_outlasts(
+                language,
+                attempts,
+                &texts::round_duration(*time, language),
+            ));
+        }
         sentences.push(self.notes.failed_trial.get(language).to_owned());
         if self.state == BoundState::OutOfWork {
             sentences.push(texts::bound_out_of_work(language).to_owned());

@@ -12,6 +12,7 @@ use crate::change::suggest;
 use crate::cli::crash_points::{SharedSweep, crash_at, endless, short_sweep};
 use crate::cli::doubts::{self, DoubtReport};
 use crate::cli::event_limit::default_limit;
+use crate::cli::output::ScopeReport;
 use crate::cli::snippet;
 use crate::cli::terminal::{output_has_colours, print_note};
 use crate::cli::workers::Workers;
@@ -114,6 +115,7 @@ pub fn examine(
         has_lines_left_out,
         tried: examination.tried,
         unfinished: examination.unfinished,
+        scope: examination.scope,
         problems: examination.problems,
         doubts: Vec::new(),
     }
@@ -179,6 +181,7 @@ struct Examination<'a> {
     /// Only of a design without other problems, or without any promise.
     result: Option<DesignResult>,
     unfinished: Vec<&'static str>,
+    scope: Option<ScopeReport>,
     /// Set if only a few crashes are tried.
     short_sweep: Option<ShortSweep>,
 }
@@ -194,6 +197,7 @@ impl<'a> Examination<'a> {
             seen: BTreeSet::new(),
             result: None,
             unfinished: Vec::new(),
+            scope: None,
             short_sweep: None,
         }
     }
@@ -219,7 +223,14 @@ impl<'a> Examination<'a> {
         let (result, mut remarks) = (self.result.take(), Vec::new());
         remarks.extend(self.short_sweep.iter().map(|short| (1, short.sentence(LANGUAGE))));
         if let Some(result) = &result {
-            let timing = |own: &&Assumption| matches!(own, Assumption::Phases { .. } | Assumption::Unshifted(_));
+            self.scope = ScopeReport::of(result).filter(|_| self.problems.is_empty());
+            remarks.extend(self.scope.iter().map(|scope| (1, scope.sentence.clone())));
+            let timing = |own: &&Assumption| {
+                matches!(
+                    own,
+                    Assumption::Phases { .. } | Assumption::Unshifted(_) | Assumption::ShorterOutages(_)
+                )
+            };
             remarks.extend(
                 result
                     .assumptions

@@ -4,6 +4,7 @@ use super::documents::{LineRemark, SourceFile};
 use super::identity::DiagramIdentity;
 use crate::base::texts::Language;
 use crate::cli::doubts::DoubtReport;
+use crate::cli::output::ScopeReport;
 use crate::export::json::AssumedSettingReport;
 use crate::judge::verdict::Verdict;
 use crate::model::draft::Draft;
@@ -131,6 +132,7 @@ pub struct ExaminedScenario {
     pub tried: Vec<String>,
     /// The searches that a limit has ended.
     pub unfinished: Vec<&'static str>,
+    pub scope: Option<ScopeReport>,
     pub problems: Vec<CheckProblem>,
     /// The doubts that the report does not list beside the findings.
     pub doubts: Vec<CheckProblem>,
@@ -184,6 +186,7 @@ impl ExaminedScenario {
             diagram: None,
             tried: Vec::new(),
             unfinished: Vec::new(),
+            scope: None,
             problems: Vec::new(),
             doubts: Vec::new(),
             notes: Vec::new(),

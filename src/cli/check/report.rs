@@ -133,6 +133,12 @@ pub fn json(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Result<(
     if !unfinished.is_empty() {
         report["unfinished"] = Value::from(unfinished);
     }
+    let scopes = Vec::from_iter(examined.iter().filter_map(|scenario| {
+        Some(json!({ "file": scenario.file.name, "scenario": scenario.id, "scope": scenario.scope.as_ref()? }))
+    }));
+    if !scopes.is_empty() {
+        report["scopes"] = Value::from(scopes);
+    }
     // Indented, so that the difference of two baselines can be read.
     serde_json::to_writer_pretty(&mut *out, &report)?;
     writeln!(out)

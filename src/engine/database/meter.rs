@@ -3,6 +3,7 @@
 //! A step is about the evaluation of one part of an expression, or one byte of memory that stays in use.
 
 use crate::base::limits;
+use crate::base::value::Millis;
 use crate::model::expression::Failure;
 use std::cell::Cell;
 
@@ -28,6 +29,9 @@ pub(super) struct Meter {
     steps: Cell<u64>,
     /// The statement has read the clock, or taken an id: the next execution can differ although no row has changed.
     pub is_volatile: Cell<bool>,
+    /// Readings of the clock that no comparison has explained, and the time for which all others keep their results.
+    pub clock_reads: Cell<i64>,
+    pub holds_for: Cell<Option<Millis>>,
 }
 
 impl Meter {

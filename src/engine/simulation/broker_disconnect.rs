@@ -18,23 +18,34 @@ impl Kernel<'_> {
             let broker = broker as u16; // brokers have 16-bit numbers
             let missed = program.settings.broker(broker).missed_heartbeats.unwrap_or(1);
             let silence = schema.heartbeat.map(|interval| interval * Millis::from(missed));
-            let heartbeat = silence.filter(|silence| *silence < time);
-            if let Some(heartbeat) = heartbeat.filter(|_| from.is_none_or(|from| from == broker)) {
+            if let Some(heartbeat) = silence.filter(|_| from.is_none_or(|from| from == broker))
+                && self.outlasts(time, heartbeat)
+            {
                 let silent = AgendaEntry::HeartbeatTimeout { instance, life, broker };
                 self.world.agenda.add(self.world.now.saturating_add(heartbeat), silent);
             }
         }
         for (id, queue, _) in self.receivers_of(instance) {
             let schema = &program.queues[usize::from(queue)];
-            let timeout = schema.rules.session.or(schema.rules.lease);
-            let ends = schema.rules.partitions.is_some() && timeout.is_some_and(|timeout| timeout < time);
-            if ends && from.is_none_or(|from| from == schema.broker) {
+            if schema.rules.partitions.is_some()
+                && from.is_none_or(|from| from == schema.broker)
+                && let Some(timeout) = schema.rules.session.or(schema.rules.lease)
+                && self.outlasts(time, timeout)
+            {
                 let (now, mut events) = (self.world.now, Vec::new());
                 let broker = &mut self.world.broker;
                 broker.member_unreachable(&program.queues, schema.broker, id, now, &mut events);
                 self.process_broker_events(events, None);
             }
         }
+    }
+
+    /// True if a silence that begins now lasts longer than a timeout. Otherwise no entry will show that timeout, so it is noted.
+    fn outlasts(&mut self, silence: Millis, timeout: Millis) -> bool {
+        if silence <= timeout {
+            self.world.spared_timeout = self.world.spared_timeout.min(self.world.now.saturating_add(timeout));
+        }
+        silence > timeout
     }
 
     /// A process runs again or is reachable again. Receivers that waited meanwhile join their consumer groups again; the others do

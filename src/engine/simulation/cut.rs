@@ -80,6 +80,7 @@ impl Kernel<'_> {
     pub(super) fn heal(&mut self) {
         let now = self.world.now;
         let before = self.world.cuts.len();
+        self.world.silent_changes += 1;
         self.world.cuts = self.world.cuts.iter().filter(|cut| cut.until > now).cloned().collect();
         if self.world.cuts.len() < before {
             self.record(None, None, EventKind::Healed);

@@ -108,8 +108,10 @@ pub struct Explorer<V> {
     outside_crash_points: bool,
     /// Numbers of events so far at which the first fault of a set may be chosen.
     first_fault: Range<u32>,
-    /// Time until a crashed process restarts, if it is not the usual one.
-    restart: Option<Millis>,
+    /// Length of each fault, if it is not the usual one.
+    length: Option<Millis>,
+    /// See [`Explorer::take_idle_time`].
+    idle_times: Vec<(Fault, Millis)>,
     stack: Vec<BranchFrame<V>>,
     visited: VisitedStates<V>,
     counts: ExplorationCounts,
@@ -129,7 +131,8 @@ impl<V: Clone> Explorer<V> {
             comparison: ComparisonBudget::default(),
             outside_crash_points: plan.filters.iter().any(|filter| !filter.is_of_crash_points()),
             first_fault: 0..u32::MAX,
-            restart: None,
+            length: None,
+            idle_times: Vec::new(),
             plan,
             budget,
             stack: Vec::new(),
@@ -146,8 +149,24 @@ impl<V: Clone> Explorer<V> {
         self.first_fault = events;
     }
 
-    pub(crate) fn set_restart(&mut self, restart: Option<Millis>) {
-        self.restart = restart;
+    /// Starts again with each single fault of one kind and length. Visited states are kept: most faults lead to a known one.
+    pub(crate) fn begin_with(
+        &mut self,
+        filter: FaultFilter,
+        length: Option<Millis>,
+        among: Option<BTreeSet<FaultLocation>>,
+    ) {
+        self.plan.among = among.map(Rc::new);
+        self.idle_times.clear();
+        self.outside_crash_points = !filter.is_of_crash_points();
+        (self.plan.filters, self.length) = (vec![filter], length);
+        self.begin_anew(1);
+    }
+
+    /// The time by which a fault that was tried could last longer while nothing happens. 0 if it has led to a visited state before its end.
+    pub(crate) fn take_idle_time(&mut self, fault: &Fault) -> Millis {
+        let index = self.idle_times.iter().position(|(other, _)| other == fault);
+        index.map_or(0, |index| self.idle_times.swap_remove(index).1)
     }
 
     pub fn counts(&self) -> ExplorationCounts {
@@ -214,6 +233,13 @@ impl<V: Clone> Explorer<V> {
         let Some(frame) = self.stack.last_mut() else {
             return true;
         };
+        let next_at = frame.world.agenda.next_at();
+        if self.length.is_some()
+            && let Some(end) = frame.fault_ends_at.take_if(|end| next_at >= Some(*end))
+        {
+            let idle_time = frame.world.idles_in_fault_until(&self.program) - end;
+            self.idle_times.push((frame.faults[0].clone(), idle_time));
+        }
         if self.plan.recognise
             && (frame.may_revisit
                 || frame.is_quiet()
@@ -260,10 +286,8 @@ impl<V: Clone> Explorer<V> {
             if let Some(among) = &self.plan.among {
                 candidates.retain(|fault| among.contains(&fault.location()));
             }
-            for fault in &mut candidates {
-                if let (Fault::Crash(_, Some(usual)), Some(restart)) = (fault, self.restart) {
-                    *usual = restart;
-                }
+            if let Some(length) = self.length {
+                candidates.iter_mut().for_each(|fault| fault.set_length(length));
             }
             candidates.retain(|fault| {
                 before

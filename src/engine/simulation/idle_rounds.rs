@@ -1,12 +1,13 @@
 //! Skips the rounds of a poller that must find nothing, so that waiting costs no work.
 //!
-//! A pass that found nothing, and read neither the clock nor anything that has changed since, would only repeat itself. Its rounds are
-//! counted up to the next entry that can change something. The last ones before it are executed, so the run stays exactly the same.
+//! A pass that found nothing, and read nothing that has changed since, would only repeat itself. Its rounds are counted up to the next
+//! entry that can change something, or until a comparison with the clock gets another result. The last ones before that are executed,
+//! so the run stays exactly the same. During an outage, a pass must have repeated itself once: its first failure can take another time.
 //! A skipped round also draws its `fresh` ids, if their values cannot matter (`fresh_ids`).
 
 use super::agenda::AgendaEntry;
 use super::kernel::Kernel;
-use super::trace::InstanceId;
+use super::trace::{InstanceId, Party};
 use super::world::{PollRound, World};
 use crate::base::value::{Millis, Name};
 use crate::model::program::{Program, TriggerKind};
@@ -25,18 +26,7 @@ impl Kernel<'_> {
             life,
             round: 1,
         };
-        let skipped = self.world.idle_period(self.program, &entry).and_then(|period| {
-            let rounds = (self.next_change()? - self.world.longest_drawing_round() - now) / period - LAST_ROUNDS;
-            (rounds > 0).then_some((rounds, period))
-        });
-        let Some((rounds, period)) = skipped else {
-            let round = PollRound {
-                changes: self.world.changes(),
-                began: now,
-                idle_for: None,
-                drawn: Vec::new(),
-            };
-            self.world.poll_rounds.insert_mut(poller, round);
+        let Some((rounds, period)) = self.rounds_to_skip(poller, &entry, 1) else {
             return false;
         };
         if let Some((_, polls)) = &mut Rc::make_mut(&mut self.world.instance_mut(instance).idle)[usize::from(trigger)] {
@@ -47,7 +37,42 @@ impl Kernel<'_> {
         true
     }
 
-    /// Notes that a round has ended without work and without an error.
+    /// The number of rounds that can be skipped, a multiple of `cycle`, and their period. If there are none, it notes that a round begins.
+    pub(super) fn rounds_to_skip(
+        &mut self,
+        poller: (InstanceId, u16),
+        entry: &AgendaEntry,
+        cycle: i64,
+    ) -> Option<(i64, Millis)> {
+        let (now, changes) = (self.world.now, self.world.changes());
+        if let Some(period) = self.world.idle_period(self.program, entry)
+            && let Some(next_change) = self.next_change()
+        {
+            // Then the next round can lie behind the end of the run.
+            let is_over = self.program.settings.is_abridged && self.world.idles_for_ever(self.program);
+            let last_rounds = if is_over { -1 } else { LAST_ROUNDS };
+            let rounds = (next_change - self.world.longest_drawing_round() - now) / period - last_rounds;
+            if rounds >= cycle {
+                return Some((rounds - rounds % cycle, period));
+            }
+        }
+        let last = self
+            .world
+            .poll_rounds
+            .get(&poller)
+            .filter(|last| last.changes == changes);
+        let round = PollRound {
+            changes,
+            last_took: last.and_then(|last| last.idle_for),
+            began: now,
+            idle_for: None,
+            drawn: Vec::new(),
+        };
+        self.world.poll_rounds.insert_mut(poller, round);
+        None
+    }
+
+    /// Notes that a round has ended without work.
     pub(super) fn note_idle_round(&mut self, instance: InstanceId, trigger: u16) {
         let (now, poller) = (self.world.now, (instance, trigger));
         let Some(round) = self.world.poll_rounds.get(&poller) else {
@@ -77,7 +102,8 @@ impl Kernel<'_> {
             .program
             .until
             .and_then(|until| until.checked_mul(self.budget.times_until));
-        world.end_of_idling(self.program).into_iter().chain(until).min()
+        let ends = [world.end_of_idling(self.program), world.clock_matters_at(), until];
+        ends.into_iter().flatten().min()
     }
 }
 
@@ -86,7 +112,9 @@ impl World {
     fn end_of_idling(&self, program: &Program) -> Option<Millis> {
         let mut last_void = None;
         for (key @ (at, _), entry) in self.agenda.entries() {
-            if self.idle_period(program, entry).is_some() {
+            // Each retry leaves a timer of its delivery behind.
+            let is_left_behind = matches!(entry, AgendaEntry::AckTimeout { .. }) && self.is_void(entry);
+            if self.idle_period(program, entry).is_some() || is_left_behind && program.settings.is_abridged {
                 continue;
             }
             if !self.agenda.is_work(key) {
@@ -119,40 +147,68 @@ impl World {
     }
 
     /// Grows with everything that can give the next round of a poller another result.
-    fn changes(&self) -> u64 {
+    pub(super) fn changes(&self) -> u64 {
         let in_sql: u64 = self.databases.iter().map(|database| database.volatile_reads()).sum();
         u64::from(self.events - self.idle_events) + self.silent_changes + in_sql
     }
 
     /// The time from round to round, if this entry begins one that repeats the last.
     fn idle_period(&self, program: &Program, entry: &AgendaEntry) -> Option<Millis> {
-        let &AgendaEntry::Fire {
-            instance,
-            trigger,
-            life,
-            ..
-        } = entry
-        else {
-            return None;
+        let ((instance, trigger), life) = match *entry {
+            AgendaEntry::Fire {
+                instance,
+                trigger,
+                life,
+                ..
+            } => ((instance, trigger), Some(life)),
+            AgendaEntry::Ask { task } => (self.resting(task)?, None),
+            _ => return None,
         };
         let (state, round) = (self.instance(instance), self.poll_rounds.get(&(instance, trigger))?);
         let service = &program.services[usize::from(state.service)];
-        let TriggerKind::Every(every) = service.triggers[usize::from(trigger)].kind else {
-            return None;
+        let pause = match service.triggers[usize::from(trigger)].kind {
+            TriggerKind::Every(every) => every.max(1),
+            // The round of a retry includes its rest.
+            _ => 0,
         };
-        let is_running = state.up && state.life == life && state.paused_until <= self.now;
-        let is_same = round.changes == self.changes() && self.down.is_empty() && self.cuts.is_empty();
+        let is_running = state.up && life.is_none_or(|life| state.life == life) && state.paused_until <= self.now;
+        let is_steady = !self.has_unreachable_party() || round.last_took == round.idle_for;
+        let is_same = round.changes == self.changes() && is_steady;
         round
             .idle_for
             .filter(|_| is_running && is_same)
-            .map(|time| time.saturating_add(every.max(1)))
+            .map(|time| time.saturating_add(pause))
     }
 
     /// True if nothing is left but rounds that repeat their last one.
     pub(super) fn idles_for_ever(&self, program: &Program) -> bool {
-        self.agenda
-            .entries()
-            .all(|(_, entry)| self.idle_period(program, entry).is_some())
+        let mut entries = self.agenda.entries();
+        self.clock_matters_at().is_none() && entries.all(|(_, entry)| self.idle_period(program, entry).is_some())
+    }
+
+    /// Call it when a fault is about to end. Returns the time until which nothing would happen if the fault went on.
+    pub(super) fn idles_in_fault_until(&self, program: &Program) -> Millis {
+        let mut changes = self.agenda.entries().filter(|((at, _), entry)| {
+            let waits_for_pause = self
+                .process_of(entry)
+                .is_some_and(|process| *at <= self.instance(process).paused_until);
+            let is_idle = self.idle_period(program, entry).is_some() || self.awaits_futile_reply(entry);
+            !waits_for_pause && !is_idle && !self.is_void(entry)
+        });
+        // The first one ends the fault, or comes no later.
+        let next = changes.nth(1).map(|((at, _), _)| at);
+        next.into_iter()
+            .chain(self.clock_matters_at())
+            .fold(self.spared_timeout, Millis::min)
+    }
+
+    /// No statement looks at the clock of a database that is down.
+    fn clock_matters_at(&self) -> Option<Millis> {
+        let databases = (0..).zip(&self.databases);
+        databases
+            .filter(|(number, _)| self.down.iter().all(|down| down.party != Party::Database(*number)))
+            .filter_map(|(_, database)| database.clock_matters_at())
+            .min()
     }
 }
 

@@ -63,6 +63,7 @@ impl Kernel<'_> {
             None if self.world.is_quiescent() && !self.awaits_chance() => return Some(Ended::Rest),
             _ => {}
         }
+        self.world.watch_end_of_fault();
         let (at, entry) = self.world.agenda.pop()?;
         self.world.now = at;
 
@@ -86,18 +87,9 @@ impl Kernel<'_> {
 
     /// Postpones what a frozen process would do: replies wait in the socket, timers are late.
     fn defer_while_frozen(&mut self, entry: &AgendaEntry) -> bool {
-        let instance = match entry {
-            AgendaEntry::Fire { instance, .. } | AgendaEntry::StopSignal { instance } => Some(*instance),
-            AgendaEntry::Reply { task, .. }
-            | AgendaEntry::GiveUp { task, .. }
-            | AgendaEntry::Continue { task }
-            | AgendaEntry::Ask { task }
-            | AgendaEntry::AutoCommit { task, .. }
-            | AgendaEntry::Deliver { task, .. } => self.world.instance_of(*task),
-            AgendaEntry::Renew(LeaseRenewal { task, sent: None, .. }) => self.world.instance_of(*task),
-            _ => None,
+        let Some(instance) = self.world.process_of(entry) else {
+            return false;
         };
-        let Some(instance) = instance else { return false };
         let until = self.world.instance(instance).paused_until;
         if until <= self.world.now {
             return false;
@@ -138,7 +130,11 @@ impl Kernel<'_> {
             AgendaEntry::GiveUp { task, request } => self.give_up(task, request),
             AgendaEntry::Deadlock { task, wait } => self.deadlock(task, wait),
             AgendaEntry::Continue { task } => self.advance_task(task),
-            AgendaEntry::Ask { task } => self.ask(task),
+            AgendaEntry::Ask { task } => {
+                if !self.skip_futile_retries(task) {
+                    self.ask(task);
+                }
+            }
             AgendaEntry::Deliver { task, message } => self.deliver(task, message),
             AgendaEntry::Offer { queue, task } => self.accept_offer(queue, task),
             AgendaEntry::LeaseEnds { queue, delivery } => self.lease_ends(queue, delivery),
@@ -175,6 +171,23 @@ impl Kernel<'_> {
                     .agenda
                     .add(self.world.now, AgendaEntry::Woken { task, request });
             }
+        }
+    }
+}
+
+impl World {
+    /// The process that must run for an entry to be executed.
+    pub(super) fn process_of(&self, entry: &AgendaEntry) -> Option<InstanceId> {
+        match entry {
+            AgendaEntry::Fire { instance, .. } | AgendaEntry::StopSignal { instance } => Some(*instance),
+            AgendaEntry::Reply { task, .. }
+            | AgendaEntry::GiveUp { task, .. }
+            | AgendaEntry::Continue { task }
+            | AgendaEntry::Ask { task }
+            | AgendaEntry::AutoCommit { task, .. }
+            | AgendaEntry::Deliver { task, .. }
+            | AgendaEntry::Renew(LeaseRenewal { task, sent: None, .. }) => self.instance_of(*task),
+            _ => None,
         }
     }
 }

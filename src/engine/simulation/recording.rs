@@ -44,6 +44,9 @@ impl Kernel<'_> {
         self.watch_event(&event);
         let id = self.world.events;
         self.world.events += 1;
+        if self.skips_retries() {
+            self.note_futile_event(&event);
+        }
         self.recorder.event(event);
         id
     }

@@ -9,7 +9,7 @@ use super::trace::{EventKind, InstanceId, Party};
 use super::world::{ArmedFault, IdlePollers, Instance, World};
 use crate::base::copy_on_write::CopyOnWrite;
 use crate::base::sorting::SharedSort;
-use crate::base::value::{Name, Value};
+use crate::base::value::{Millis, Name, Value};
 use crate::engine::broker::Broker;
 use crate::engine::database::Database;
 use crate::model::expression::{Expr, Failure, evaluate};
@@ -46,6 +46,7 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         expected_change: None,
         poll_rounds: RedBlackTreeMap::new(),
         silent_changes: 0,
+        spared_timeout: Millis::MAX,
         idle_events: 0,
         work: 0,
         stopped_statement: None,

@@ -69,7 +69,9 @@ pub struct World {
     pub(super) poll_rounds: RedBlackTreeMap<(InstanceId, u16), PollRound>,
     /// Changes of a memory, and uses of `now()` in a program. No event records them.
     pub(super) silent_changes: u64,
-    /// Events that only mark idle polls.
+    /// The first time at which a longer pause or cut would have ended a connection. It is no part of the state.
+    pub(super) spared_timeout: Millis,
+    /// Events that only mark idle polls, or belong to futile retries.
     pub(super) idle_events: EventId,
     /// Work so far (instructions, agenda entries, requests, values), limited by the budget.
     pub(super) work: u64,
@@ -109,6 +111,8 @@ pub(super) struct PollRound {
     pub began: Millis,
     /// Its duration, if it has ended without work.
     pub idle_for: Option<Millis>,
+    /// The same of the round before, if nothing has changed since that began.
+    pub last_took: Option<Millis>,
     /// The prefix of each id that it has drawn while it had no work.
     pub drawn: Vec<Name>,
 }
@@ -257,10 +261,11 @@ impl World {
     /// True while a fault lasts: a party is down or cut off, or a process is paused or waits for its restart.
     pub fn has_outage(&self) -> bool {
         let restarts = |entry: &AgendaEntry| matches!(entry, AgendaEntry::Restart { .. });
-        !self.down.is_empty()
-            || !self.cuts.is_empty()
-            || self.has_pause()
-            || self.agenda.entries().any(|(_, entry)| restarts(entry))
+        self.has_unreachable_party() || self.has_pause() || self.agenda.entries().any(|(_, entry)| restarts(entry))
+    }
+
+    pub(super) fn has_unreachable_party(&self) -> bool {
+        !self.down.is_empty() || !self.cuts.is_empty()
     }
 
     pub(super) fn has_pause(&self) -> bool {

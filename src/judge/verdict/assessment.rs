@@ -147,6 +147,7 @@ pub(crate) fn conclude(
             .any(|note| matches!(note, Note::FailedSelect { line, .. } if *line == promise))
     };
     findings.retain(|finding| !has_failed(finding.line) && !tolerance.findings.contains(&finding.kind));
+    findings.retain(|finding| !tolerance.promises.contains(&finding.promise));
     name_findings(scenario, world, &mut findings);
     let (findings, open) = match ended {
         Ended::Rest => (findings, failures_at_rest(scenario, world)),

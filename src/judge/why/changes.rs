@@ -285,7 +285,9 @@ impl<'a> TraceQuery<'a> {
             }
             // A process that starts expects no work.
             _ if is_read || matches!(self.block_at(id)?.kind(self.program), TriggerKind::Start) => None,
-            Change::Insert => say!(self, events => why_changed_too_early(place(table), step(id), who(id))),
+            Change::Insert => {
+                say!(self, events => why_changed_too_early(place(table), step(id), who(id)))?.cured_by("either-order")
+            }
             // The row was taken from this statement, not prepared for it. Nor does another amount prepare it.
             _ if write(id).is_some_and(|own| own.is(Change::Update)) => None,
             _ if matches!(write(events[1] + 1)?.value(), Some((_, Value::Int(_)))) => None,

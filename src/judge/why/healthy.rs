@@ -74,6 +74,7 @@ pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
         named: Vec::new(),
         places: whole.places,
         is_unknown: false,
+        cure: None,
         names_interrupted_step: whole.names_interrupted_step,
     }
 }

@@ -143,7 +143,7 @@ impl<'a, 's> LostItem<'a, 's> {
         let is_rolled_back = is_aborted && trace.after(id).all(|own| trace.facts_of(own).is_empty());
         let reason = self.keeps_failing(failure).or_else(|| match is_rolled_back {
             true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),
-            false => say!(trace, [id] => why_not_retried(clause(failure), plain(times))),
+            false => say!(trace, [id] => why_not_retried(clause(failure), plain(times)))?.cured_by("outage"),
         })?;
         // Another pass, such as a cleanup, has ended the attempts.
         let closed = self.closed().filter(|(by, _)| *by > id && !trace.is_same_pass(*by, id));
@@ -255,9 +255,21 @@ impl<'a, 's> LostItem<'a, 's> {
 
     pub fn no_service_makes_effect(&self) -> Option<Reason> {
         let trace = self.trace;
+        if trace.program.can_make(self.effect) {
+            return None;
+        }
         let mut services = trace.program.services.iter();
-        let is_made = services.any(|service| trace.program.is_made_by(self.effect, service));
-        say!(trace, self.made() => why_no_maker(place(self.effect))).filter(|_| !is_made)
+        match services.find(|service| trace.program.is_made_by(self.effect, service)) {
+            Some(service) => say!(trace, self.made() => why_uncalled_maker(place(self.effect), plain(&service.name))),
+            None => say!(trace, self.made() => why_no_maker(place(self.effect))),
+        }
+    }
+
+    /// Names the number of attempts, since a program may have counted them.
+    fn acked_after(&self, failure: Incident, ack: EventId) -> Option<Reason> {
+        let times = self.trace.times_failed(failure.event).unwrap_or(1).max(1);
+        say!(self.trace, [failure.event, ack] => why_acked_after_failure(clause(failure), plain(times)))?
+            .cured_by("outage")
     }
 }
 

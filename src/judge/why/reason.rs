@@ -53,6 +53,8 @@ pub(super) enum Sign {
     Unread,
     /// No cause is known.
     Unknown,
+    /// The flaw has this cure, a key of the message `trial-cure`.
+    Cure(&'static str),
 }
 
 impl Reason {
@@ -154,6 +156,10 @@ impl Reason {
     pub fn and_shows(mut self, event: EventId) -> Reason {
         self.events.push(event);
         self
+    }
+
+    pub fn cured_by(self, cure: &'static str) -> Option<Reason> {
+        Some(self.showing(Sign::Cure(cure)))
     }
 
     pub fn showing(mut self, sign: Sign) -> Reason {

@@ -40,6 +40,8 @@ type ReasonRule = fn(&Case<'_, '_>) -> Option<Reason>;
 
 /// A rule ranks above rules that fit the same run but are less specific or describe only a consequence.
 const TABLE: &[(JourneyShape, ReasonRule)] = &[
+    // No fault matters if nothing can make the effect.
+    (JourneyShape::Ends, |case| LostItem::of(case).no_service_makes_effect()),
     // A run with a restart proves this one.
     (JourneyShape::Ends, |case| case.not_restarted()),
     // The caller took a success for a failure. All its later actions follow from that.
@@ -75,7 +77,6 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).error_not_retried()),
     // From here on nothing failed: the timing or the program is the cause.
     (JourneyShape::Ends, |case| LostItem::of(case).acked_into_memory()),
-    (JourneyShape::Ends, |case| LostItem::of(case).no_service_makes_effect()),
     // A service that had the item and skipped it got further than a service that never took it.
     (JourneyShape::Ends, |case| LostItem::of(case).wrote_nothing()),
     (JourneyShape::Ends, |case| LostItem::of(case).left_out()),

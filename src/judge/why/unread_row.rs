@@ -192,7 +192,7 @@ impl<'a> TraceQuery<'a> {
         let (_, value) = self
             .excluding_cell(row, [used])
             .filter(|(_, value)| *value != Value::Null)?;
-        let reason = say!(self, [] => why_behind_position(row(row), who(used.instance)))?;
+        let reason = say!(self, [] => why_behind_position(row(row), who(used.instance)))?.cured_by("position")?;
         let Some(write) = self.passing_write(position, &value) else {
             return Some(reason);
         };

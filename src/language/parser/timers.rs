@@ -18,8 +18,12 @@ pub(super) fn of(lines: &[SourceLine<'_>]) -> Timers {
         for at in 1..tokens.len() {
             // The other times of a broker are limits for which nobody waits.
             let counts = !section.starts_with("broker") || tokens[at - 1].is_word("lease");
+            timers.seconds.extend(seconds_at(&tokens, at));
             if let Some(time) = time_at(&tokens, at).filter(|_| counts) {
                 timers.add(time, tokens[at - 1].is_word("every"));
+                if !tokens[at - 1].is_word("at") && !tokens[at - 1].is_word("from") {
+                    timers.waits.push(time);
+                }
                 if !["at", "every", "from", "sleep", "takes", "after"]
                     .iter()
                     .any(|word| tokens[at - 1].is_word(word))
@@ -31,6 +35,19 @@ pub(super) fn of(lines: &[SourceLine<'_>]) -> Timers {
         }
     }
     timers
+}
+
+/// A number that follows `extract(epoch from …)` and a comparison.
+fn seconds_at(tokens: &[Token<'_>], at: usize) -> Option<Millis> {
+    let TokenKind::Int(seconds) = tokens[at].kind else {
+        return None;
+    };
+    let is_compared = tokens[at - 1].text.contains(['<', '>', '=']);
+    let mut clause = tokens[..at]
+        .iter()
+        .rev()
+        .take_while(|token| !token.is_word("and") && token.span.line == tokens[at].span.line);
+    (is_compared && clause.any(|token| token.is_word("epoch"))).then(|| seconds.saturating_mul(1_000))
 }
 
 /// `30s`, `'5 minutes'`, `90 * interval '1 second'` and `mins => 5`.

@@ -8,6 +8,7 @@ mod arguments;
 mod arithmetic;
 mod array;
 mod cast;
+mod clock;
 mod declared_type;
 mod function;
 mod json;
@@ -210,6 +211,7 @@ fn binary(operator: Operator, left: &Expr, right: &Expr, scope: &dyn Scope) -> R
     };
     let (l, r) = (evaluate(left, scope)?, evaluate(right, scope)?);
     let (l, r) = typed_literals(left, l, right, r, cast::literal_like)?;
+    clock::explain((left, &l), (right, &r), scope);
     Ok(unknown_or(compare(operator, &l, &r)?.map(holds)))
 }
 

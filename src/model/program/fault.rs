@@ -321,6 +321,19 @@ impl Fault {
         Some(fault)
     }
 
+    /// The time until the restart, or else the duration.
+    pub(crate) fn length(&self) -> Option<Millis> {
+        self.restart().unwrap_or_else(|| self.duration())
+    }
+
+    pub(crate) fn set_length(&mut self, length: Millis) {
+        if let Some(restart) = self.restart_mut() {
+            *restart = Some(length);
+        } else if let Some(duration) = self.duration_mut() {
+            *duration = length;
+        }
+    }
+
     fn duration_mut(&mut self) -> Option<&mut Millis> {
         match self {
             Fault::Pause(_, time)

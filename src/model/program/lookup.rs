@@ -1,5 +1,6 @@
 //! Questions about a compiled program: its parties, processes, steps and relations, by number and by name.
 
+use super::inputs::ServiceInput;
 use super::product::Product;
 use super::{
     Destination, Exhausted, Instruction, ProcessName, Program, Relation, Request, Service, StepName, TransactionAction,
@@ -167,6 +168,17 @@ impl Program {
     pub(crate) fn is_made_by(&self, relation: Relation, service: &Service) -> bool {
         let mut requests = service.requests();
         requests.any(|(.., request)| self.written_by(request).contains(&relation.source()))
+    }
+
+    /// False also if only a handler makes it that nothing calls.
+    pub(crate) fn can_make(&self, relation: Relation) -> bool {
+        let inputs = (0..)
+            .take(self.services.len())
+            .flat_map(|service| ServiceInput::all(self, service));
+        let mut steps = inputs
+            .flat_map(|input| input.blocks)
+            .flat_map(|block| block.steps(self));
+        steps.any(|(.., request)| self.written_by(request).contains(&relation.source()))
     }
 
     // --- Parties

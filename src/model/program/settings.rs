@@ -37,6 +37,8 @@ pub struct Settings {
     pub(crate) wait_for_cut_off: Option<crate::base::value::Millis>,
     /// Set only by a trial.
     pub(crate) other_rule: Option<OtherRule>,
+    /// Set only by the search for faults. Its runs skip what only a trace would show: futile retries, and the last idle polls.
+    pub(crate) is_abridged: bool,
     pub(crate) allowed_differences: Vec<AllowedDifference>,
     /// Service and place of each instruction that `random()` decides.
     pub(crate) chance_decisions: BTreeSet<(u16, Pc)>,

@@ -201,6 +201,20 @@ impl ValueFlow {
         sums.map(|sum| sum.to.clone()).inserted()
     }
 
+    /// The largest number with which the program compares a counter or the count of deliveries, as a limit of attempts is.
+    pub fn largest_count(&self) -> Option<i64> {
+        let mut counters = BTreeSet::new();
+        for assignment in &self.assignments {
+            if assignment.transfer == Transfer::Increment || matches!(assignment.to, Holder::DeliveriesOf(_)) {
+                counters.insert(assignment.to.clone());
+            }
+        }
+        let counts = self.reached(counters, |_| true);
+        self.decisions_on(&counts)
+            .map(|decision| decision.threshold.unwrap_or(1))
+            .max()
+    }
+
     pub fn idle_counters(&self) -> IdleCounters {
         let (mut deciding, mut compared) = (BTreeSet::new(), BTreeSet::new());
         for decision in &self.decisions {

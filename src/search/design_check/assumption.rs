@@ -1,7 +1,7 @@
 //! The conditions under which a design holds.
 
 use crate::base::texts::{self, Language};
-use crate::base::value::Name;
+use crate::base::value::{Millis, Name};
 use crate::judge::verdict::Verdict;
 use crate::model::program::{Fault, Program, Scenario};
 use crate::search::timing::TimerShift;
@@ -22,6 +22,8 @@ pub enum Assumption {
     },
     /// The timers of these services were not shifted against each other.
     Unshifted(Vec<Name>),
+    /// A promise breaks only if a fault outlasts this time of the text, which is more than a day.
+    ShorterOutages(Millis),
     /// A fault of the text does not happen in this design.
     WithoutFault(Fault),
 }
@@ -38,6 +40,9 @@ impl Assumption {
                 texts::assumes_phases(language, &clauses.join("; "), &verdict.word(language))
             }
             Assumption::Unshifted(services) => texts::assumes_unshifted(language, &services.join(", ")),
+            Assumption::ShorterOutages(time) => {
+                texts::assumes_shorter_outages(language, &texts::round_duration(*time, language))
+            }
             Assumption::WithoutFault(fault) => texts::assumes_without_fault(language, fault),
         }
     }
@@ -80,7 +85,10 @@ impl Assumption {
                     .filter(|schema| schema.name == *queue && brokers[usize::from(schema.broker)].name == *broker);
                 queues.for_each(|schema| schema.rules.dedupe = None);
             }
-            Assumption::Phases { .. } | Assumption::Unshifted(_) | Assumption::WithoutFault(_) => {}
+            Assumption::Phases { .. }
+            | Assumption::Unshifted(_)
+            | Assumption::ShorterOutages(_)
+            | Assumption::WithoutFault(_) => {}
         }
         scenario
     }

@@ -67,7 +67,11 @@ impl DesignCheck {
         let may_pass = matches!(copy.check.verdict(), Verdict::Healthy | Verdict::NothingPromised);
         if let Some(doubting) = self.doubting.as_mut().filter(|_| may_pass) {
             let doubts = copy.check.doubts().into_iter();
-            doubting.of_copy = Some(doubts.filter(|doubt| doubt.kind != DoubtKind::UnusedPromise).collect());
+            doubting.of_copy = Some(
+                doubts
+                    .filter(|doubt| !matches!(doubt.kind, DoubtKind::UnusedPromise | DoubtKind::LostInput))
+                    .collect(),
+            );
         }
     }
 }

@@ -2,10 +2,10 @@
 
 use super::DesignCheck;
 use super::client_rules::DEAD_LETTERS;
-use super::probe::Probe;
-use super::probe_plan;
+use super::every_fault::EveryFault;
 use super::trials::{Trial, TrialSource};
 use super::variant::Variant;
+use super::variant_text::VariantText;
 use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::engine::simulation::{end_of, run};
@@ -15,8 +15,9 @@ use crate::model::program::value_flow::ValueFlow;
 use crate::model::program::{Fault, FindingKind, RESTART_DEFAULT, Scenario};
 use crate::search::DoubtKind;
 use crate::search::crash_sweep::RunTally;
-use crate::search::doubt::{Case, Doubt, Harm};
+use crate::search::doubt::{Condition, Doubt, Harm, Inputs};
 use crate::search::invalid_json::InvalidJson;
+use crate::search::undone_effects::undone_effects;
 use crate::search::{RunFaults, events_with_fault, kept_in_sweeps, misleading_spellings};
 use std::rc::Rc;
 
@@ -25,8 +26,9 @@ pub(super) struct Doubting {
     pub text: Rc<str>,
     /// Those of the variants.
     found: Vec<Doubt>,
-    /// Those of probes whose work has no end. Harm that both show is named by a run with an end, as baselines have it.
-    of_endless_probes: Vec<Doubt>,
+    /// Those of faults whose work has no end. Harm that both show is named by a run with an end, as baselines have it.
+    of_endless_runs: Vec<Doubt>,
+    pub every_fault: Option<EveryFault>,
     /// Lines of the promises that have checked nothing in any run.
     unused: Vec<u32>,
     invalid_json: InvalidJson,
@@ -47,7 +49,8 @@ impl Doubting {
         Doubting {
             text: text.into(),
             found: Vec::new(),
-            of_endless_probes: Vec::new(),
+            of_endless_runs: Vec::new(),
+            every_fault: None,
             unused: Vec::new(),
             invalid_json: InvalidJson::default(),
             ignored_counters: Vec::new(),
@@ -82,6 +85,7 @@ impl DesignCheck {
         };
         let trials = super::trial_plan::all(&source);
         doubting.invalid_json = InvalidJson::of(&doubting.text, scenario, &trace, events_max);
+        doubting.found.extend(undone_effects(scenario, &trace.last));
         doubting.began = Some(self.work);
         doubting.unused = verdict::unused_promises(scenario, &trace.last);
         doubting.is_owing = trace.faults().is_empty() || verdict::is_owing(scenario, &trace.last);
@@ -103,7 +107,7 @@ impl DesignCheck {
         }
         self.variants
             .extend(trials.into_iter().map(Box::new).map(Variant::Trial));
-        self.variants.push_back(Variant::Probes);
+        self.variants.push_back(Variant::EveryFault);
     }
 
     fn note_ignored_counters(&mut self) {
@@ -114,33 +118,44 @@ impl DesignCheck {
         }
     }
 
-    pub(super) fn plan_probes(&mut self) {
-        let (Some(doubting), Some(comparison)) = (&self.doubting, &self.sweep.comparison) else {
+    /// Continues for about this much work.
+    pub(super) fn try_every_fault(&mut self, work: u64) {
+        let (Some(doubting), Some(comparison)) = (&mut self.doubting, &self.sweep.comparison) else {
             return;
         };
-        let probes = probe_plan::all(&doubting.text, &self.subject.scenario, comparison);
-        self.variants
-            .extend(probes.into_iter().map(Box::new).map(Variant::Probe));
-    }
-
-    pub(super) fn run_probe(&mut self, probe: &Probe) {
-        let tolerated = &self.subject.options.tolerance.findings;
-        let line = self.line_of(&probe.fault).unwrap_or(1);
-        let (Some(doubting), Some(end)) = (&mut self.doubting, probe.run(tolerated)) else {
-            return;
-        };
-        if probe.fails_request() && !doubting.unused.is_empty() {
-            let unused = verdict::unused_promises(&self.subject.scenario, &end.world);
-            doubting.unused.retain(|line| unused.contains(line));
+        let every_fault = doubting.every_fault.get_or_insert_with(|| {
+            let design = VariantText {
+                text: Rc::clone(&doubting.text),
+                scenario: Rc::clone(&self.subject.scenario),
+                comparison: Rc::clone(comparison),
+                inputs: Inputs::AsWritten,
+                gap: None,
+                rule: None,
+            };
+            EveryFault::new(
+                design,
+                &self.subject.options.tolerance.findings,
+                doubting.unused.clone(),
+            )
+        });
+        if !every_fault.advance(work) {
+            self.variants.push_front(Variant::EveryFault);
         }
-        if probe.needs_dead_letters(&end) && !self.client_rules.contains(&DEAD_LETTERS) {
+
+        let results = &mut every_fault.results;
+        doubting.unused.clone_from(&results.unused);
+        if results.needs_dead_letters && !self.client_rules.contains(&DEAD_LETTERS) {
             self.client_rules.push(DEAD_LETTERS);
         }
-        let found = match end.world.is_endless() {
-            true => &mut doubting.of_endless_probes,
-            false => &mut doubting.found,
-        };
-        found.extend(probe.doubts(end, tolerated, line).unwrap_or_default());
+        for mut doubt in std::mem::take(&mut results.doubts) {
+            doubt.line = doubt.fault.as_ref().and_then(|fault| self.line_of(fault)).unwrap_or(1);
+            if let Some(doubting) = &mut self.doubting {
+                match doubt.is_about_endless_work() {
+                    true => doubting.of_endless_runs.push(doubt),
+                    false => doubting.found.push(doubt),
+                }
+            }
+        }
     }
 
     /// Finds out which promises have something to check after the crash at a point, and which JSON is stored then.
@@ -164,12 +179,14 @@ impl DesignCheck {
 
     /// Keeps the doubt of a variant: its worst breach, work without end, or else the differences that the design itself does not show.
     pub(super) fn note_doubt(&mut self, variant: &Variant, tally: &RunTally) {
-        let (case, text, line) = match variant {
+        let (condition, text, line) = match variant {
             Variant::Trial(trial) => {
-                let Trial { case, text, line, .. } = &**trial;
-                (case, text, *line)
+                let Trial {
+                    condition, text, line, ..
+                } = &**trial;
+                (condition, text, *line)
             }
-            Variant::Timing(_, text) => (&Case::Timing, text, None),
+            Variant::Timing(_, text) => (&Condition::Timing, text, None),
             _ => return,
         };
         let breaches = tally.failing.iter().filter(|(verdict, _)| verdict.kind().is_some());
@@ -189,7 +206,8 @@ impl DesignCheck {
                 Harm::Breach(finding) => self.subject.scenario.promises.get(finding.promise).map(|own| own.line),
                 Harm::Differences(_) | Harm::Endless => None,
             });
-            Doubt::of_run((case, text, &scenario), fault, &harm, (line.unwrap_or(1), true))
+            Doubt::of_run((condition, text, &scenario), fault, &harm, (line.unwrap_or(1), true))
+                .with_cure(condition.cure(&harm, &scenario))
         };
         let broken = match breach {
             Some((verdict, RunFaults::Added(added))) => match self.worst_finding(&scenario, added, *verdict) {
@@ -259,11 +277,11 @@ impl DesignCheck {
         doubts.extend(doubting.invalid_json.doubts.iter().cloned());
         let spellings = doubts.len();
         add_new(&mut doubts, &doubting.found);
-        let fails = (doubting.found.iter().chain(&doubting.of_endless_probes)).any(|doubt| doubt.failure.is_some());
+        let fails = (doubting.found.iter().chain(&doubting.of_endless_runs)).any(|doubt| doubt.failure.is_some());
         let holds = !fails && self.tally().failing.is_empty() && !self.owes_nothing();
         doubts.extend(self.tally().differences.iter().map(|(crash, differences)| {
             let (written, harm) = (
-                (&Case::AsWritten, &*doubting.text, scenario),
+                (&Condition::AsWritten, &*doubting.text, scenario),
                 Harm::Differences(differences),
             );
             let line = self.line_of(crash).unwrap_or(1);
@@ -277,12 +295,20 @@ impl DesignCheck {
             })
         }));
 
+        for (line, fault) in doubting
+            .every_fault
+            .iter()
+            .flat_map(|tried| &tried.results.counted_inputs)
+        {
+            doubts.push(Doubt::of_counted_input(&doubting.text, *line, fault));
+        }
+
         let found = doubting.found.iter().chain(doubting.of_copy.iter().flatten());
         for doubt in found.clone().filter(|doubt| doubt.is_without_crash()) {
-            add_probed(&mut doubts, doubt);
+            add_without_crash(&mut doubts, doubt);
         }
         // No doubt may hide a failure, and no failure one of another kind: a text can expect the first.
-        for doubt in found.chain(&doubting.of_endless_probes) {
+        for doubt in found.chain(&doubting.of_endless_runs) {
             if doubt.is_new_failure(&doubts) {
                 doubts.push(doubt.clone());
             }
@@ -305,8 +331,8 @@ fn add_new(doubts: &mut Vec<Doubt>, others: &[Doubt]) {
     }
 }
 
-/// Baselines hold the other doubts, so a probe adds only new harm. A difference and a broken promise never stand for each other.
-fn add_probed(doubts: &mut Vec<Doubt>, doubt: &Doubt) {
+/// Baselines hold the other doubts, so a fault without a crash adds only new harm. A difference and a broken promise never stand for each other.
+fn add_without_crash(doubts: &mut Vec<Doubt>, doubt: &Doubt) {
     if doubts.iter().any(|known| doubt.repeats(known)) {
         return;
     }

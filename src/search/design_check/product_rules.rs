@@ -12,7 +12,7 @@ use crate::model::program::routes::TriggerBlock;
 use crate::model::program::settings::OtherRule;
 use crate::model::program::{Fault, Instruction, Program, Relation, Request, TriggerKind};
 use crate::model::sql::{MySqlRule, Statement};
-use crate::search::doubt::Case;
+use crate::search::doubt::Condition;
 use std::rc::Rc;
 
 pub(super) struct ProductRule {
@@ -136,7 +136,7 @@ pub(super) fn other_rules(source: &TrialSource<'_>) -> Vec<Trial> {
         Some(Trial {
             rule: Some(rule.change),
             compares: false,
-            ..Trial::new(Case::Rule(rule.name), text, Some(line))
+            ..Trial::new(Condition::Rule(rule.name), text, Some(line))
         })
     };
     RULES.iter().chain(&MYSQL_RULES).filter_map(trial).collect()
@@ -146,7 +146,7 @@ pub(super) fn other_rules(source: &TrialSource<'_>) -> Vec<Trial> {
 pub(super) fn default_prefetch(source: &TrialSource<'_>) -> Vec<Trial> {
     let trial = |(text, line, product): (String, u32, &'static Product)| Trial {
         compares: false,
-        ..Trial::new(Case::Prefetch(product.title), text, Some(line))
+        ..Trial::new(Condition::Prefetch(product.title), text, Some(line))
     };
     Vec::from_iter(with_default_prefetch(source).map(trial))
 }
@@ -208,8 +208,8 @@ fn receivers<'s>(source: &'s TrialSource<'_>, family: &'s str) -> impl Iterator<
 /// For a broker that has the name of a product, and not its rules.
 pub(super) fn named_products(source: &TrialSource<'_>) -> Vec<Trial> {
     let trial = |broker: &Block<'_>| {
-        let (case, text) = like_simulated(source, broker).or_else(|| like_other(source, broker))?;
-        Some(Trial::new(case, text, Some(broker.line)))
+        let (condition, text) = like_simulated(source, broker).or_else(|| like_other(source, broker))?;
+        Some(Trial::new(condition, text, Some(broker.line)))
     };
     let brokers = source.outline.declared("broker");
     brokers
@@ -218,7 +218,7 @@ pub(super) fn named_products(source: &TrialSource<'_>) -> Vec<Trial> {
         .collect()
 }
 
-fn like_simulated(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Case, String)> {
+fn like_simulated(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Condition, String)> {
     let name = broker.name().to_lowercase().replace('_', "-");
     // Only JetStream has acknowledgements, and its users call it NATS too.
     let is_jetstream = name == "nats" && acknowledges(source);
@@ -231,19 +231,19 @@ fn like_simulated(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Case,
         Some((parse_if_valid(&text)?.notes.len(), own.name, text))
     });
     let (_, product, text) = texts.min_by_key(|(unsupported, ..)| *unsupported)?;
-    let case = Case::Product {
+    let condition = Condition::Product {
         broker: broker.name().into(),
         rules: format!("like {product}"),
         redelivers: true,
     };
-    Some((case, text))
+    Some((condition, text))
 }
 
 /// The rules with which a queue hands no message out again.
 const SINGLE_DELIVERY: [&str; 2] = ["attempts 1 ", "at most once"];
 
 /// A product that is not simulated gets the rules of its advice, where the text states no others.
-fn like_other(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Case, String)> {
+fn like_other(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Condition, String)> {
     let clauses = clauses(other_broker_named(broker.name(), acknowledges(source))?);
     let mut additions = Vec::new();
     for line in broker.children.iter().filter(|line| line.is("queue")) {
@@ -257,14 +257,14 @@ fn like_other(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Case, Str
         additions.extend((!open.is_empty()).then(|| (line, open.join(" "))));
     }
     let (_, rules) = additions.first()?;
-    let case = Case::Product {
+    let condition = Condition::Product {
         broker: broker.name().into(),
         rules: rules.clone(),
         redelivers: !SINGLE_DELIVERY.iter().any(|clause| rules.starts_with(clause)),
     };
     let splices = additions.iter();
     let splices = splices.map(|(line, rules)| source.outline.appended(&line.words, &format!(" {rules}")));
-    Some((case, source.outline.spliced(splices.collect())))
+    Some((condition, source.outline.spliced(splices.collect())))
 }
 
 /// Splits `attempts 1 keep volatile` into `attempts 1 keep` and `volatile`.

@@ -207,7 +207,7 @@ impl DesignCheck {
         let mut open = self
             .variants
             .iter()
-            .chain(self.probe.iter().map(|(variant, _)| variant));
+            .chain(self.running.iter().map(|(variant, _)| variant));
         if (self.lacks_phases || open.any(is_open)) && self.timings().all(|(timing, _)| !timing.shifts_timers()) {
             services = crate::search::timers(&outline).iter().map(Timer::service).collect();
             services.dedup();

@@ -4,8 +4,10 @@ use super::client_rules::DEAD_LETTERS;
 use super::product_rules::MYSQL_RULES;
 use super::{Assumption, CheckState, ClientRule, CrashOutcomes, DesignCheck};
 use crate::base::texts::{self, Language};
+use crate::base::value::Millis;
 use crate::judge::verdict::Verdict;
-use crate::model::program::{Point, Scenario};
+use crate::model::program::{Point, Program, Scenario};
+use crate::search::copy_source::receivers;
 use crate::search::doubt::Doubt;
 use crate::search::{CrashHarm, ShortSweep, with_trials};
 
@@ -30,6 +32,18 @@ pub(crate) struct DesignResult {
     /// A small copy has stood in for the search for doubts, or has added one.
     pub rests_on_copy: bool,
     pub short_sweep: Option<ShortSweep>,
+    /// Set if the design holds under every fault.
+    pub scope: Option<FaultScope>,
+}
+
+/// The faults that were tried beside the crash points.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct FaultScope {
+    pub faults: usize,
+    /// All kinds were tried up to this length.
+    pub longest: Millis,
+    /// A service receives from a broker that is like no product, and has no limit of attempts.
+    pub has_generic_broker: bool,
 }
 
 /// The part of a check that a limit has ended.
@@ -69,13 +83,31 @@ impl DesignCheck {
         if !verdict_with_trials.is_healthy() {
             client_rules.retain(|rule| *rule != DEAD_LETTERS);
         }
+        let tried = self
+            .doubting
+            .as_ref()
+            .and_then(|doubting| doubting.every_fault.as_ref());
+        let tried = tried
+            .map(|tried| &tried.results)
+            .filter(|_| verdict_with_trials.is_healthy());
+        let mut assumptions = self.assumptions();
+        assumptions.extend(
+            tried
+                .and_then(|tried| tried.longest_outage)
+                .map(Assumption::ShorterOutages),
+        );
         DesignResult {
+            scope: tried.filter(|_| unfinished.is_none()).map(|tried| FaultScope {
+                faults: tried.faults,
+                longest: tried.longest(),
+                has_generic_broker: has_generic_broker(&self.subject.scenario.program),
+            }),
             verdict: verdict_with_trials,
             verdict_of_crashes: verdict,
             harm: self.harm(),
             outcomes: self.outcomes(),
             worst: self.worst_point().map(|swept| swept.point.clone()),
-            assumptions: self.assumptions(),
+            assumptions,
             client_rules,
             doubts,
             ignored_counters: self
@@ -90,7 +122,28 @@ impl DesignCheck {
     }
 }
 
+fn has_generic_broker(program: &Program) -> bool {
+    (0..).zip(&program.queues).any(|(queue, schema)| {
+        let redelivers = schema.rules.attempts.is_none() && schema.rules.stores_messages();
+        redelivers && program.product_of(queue).is_none() && receivers(program, queue).next().is_some()
+    })
+}
+
 impl DesignResult {
+    /// "All 39 crash points hold, and 412 other faults, one at a time, of up to 31 min."
+    pub fn scope_sentence(&self, language: Language) -> Option<String> {
+        let scope = self.scope?;
+        let (points, time) = (
+            self.outcomes.points.len(),
+            texts::round_duration(scope.longest, language),
+        );
+        let sentence = texts::design_scope(language, &scope.faults, &points, &time);
+        Some(match scope.has_generic_broker {
+            true => format!("{sentence} {}", texts::assumes_redelivery(language)),
+            false => sentence,
+        })
+    }
+
     /// The assumptions, and what was not tried; a sentence each.
     pub fn conditions(&self, language: Language) -> Vec<String> {
         self.sentences(self.assumptions.iter(), language)

@@ -1,20 +1,14 @@
 //! The rows of the table of trials that sweep a changed text.
 
 use super::product_rules::{default_prefetch, named_products, other_rules};
-use super::trials::{
-    Trial, TrialSource, crash_during_call, long_restart, message_order, other_partitions, row_orders, second_item,
-    without_faults,
-};
+use super::trials::{Trial, TrialSource, other_partitions, row_orders, second_item, without_faults};
 
-const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 10] = [
+const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 7] = [
     without_faults,
     second_item,
     row_orders,
-    message_order,
     other_partitions,
-    crash_during_call,
     named_products,
-    long_restart,
     default_prefetch,
     other_rules,
 ];

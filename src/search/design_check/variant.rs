@@ -1,14 +1,12 @@
 //! The variants of a design that a check can sweep beside the design itself, and their failures.
 
 use super::client_rules::ClientRule;
-use super::probe::Probe;
 use super::trials::Trial;
 use super::{Assumption, second_item};
 use crate::base::value::Millis;
-use crate::engine::simulation::run;
-use crate::judge::verdict::Verdict;
+use crate::engine::simulation::{end_of, run};
+use crate::judge::verdict::{Verdict, judge};
 use crate::search::crash_sweep::RunTally;
-use crate::search::doubt::Case;
 use crate::search::{CheckOptions, CrashSweep, EventLimit, FaultFilter, RunFaults, Sampling, Timing, TimingPlan};
 
 use crate::language::{self, outline::Outline};
@@ -76,9 +74,8 @@ pub(super) enum Variant {
     /// The run with the crash at this point, to see which promises it uses.
     Usage(usize),
     Trial(Box<Trial>),
-    /// Placeholder for the probes, which come last.
-    Probes,
-    Probe(Box<Probe>),
+    /// Comes last, and stays until all its sweeps are over.
+    EveryFault,
 }
 
 impl Variant {
@@ -214,13 +211,35 @@ impl CheckedDesign {
 
     /// Parses an edited text, which is swept under its own faults.
     fn for_breach(&self, text: &str) -> Option<(Scenario, CheckOptions)> {
-        let scenario = crate::judge::load::read(text).ok()?;
+        let mut scenario = crate::judge::load::read(text).ok()?;
         let faults = scenario.bare_faults();
+        // During an outage, a crash is named by a visit that skipped retries would not count.
+        if faults.iter().all(|fault| matches!(fault, Fault::Crash(..))) {
+            Rc::make_mut(&mut Rc::make_mut(&mut scenario.program).settings).is_abridged = true;
+        }
         let mut options = CheckOptions::with_foreign_faults(&faults);
         options.events_max = EventLimit::Short;
         options.tolerance.findings = [&self.options.tolerance.findings[..], &[FindingKind::Growth]].concat();
         options.tolerance.later_changes = true;
         Some((scenario, options))
+    }
+
+    /// The totals that the design passes only because its run ends at this later time.
+    fn totals_passed_by(&self, until: Option<Millis>) -> Vec<usize> {
+        let mut longer = Scenario::clone(&self.scenario);
+        let totals = (0..longer.promises.len())
+            .filter(|index| matches!(longer.promises[*index].kind, PromiseKind::Value { .. }));
+        let mut totals = Vec::from_iter(totals);
+        if totals.is_empty() || until == longer.program.until {
+            return Vec::new();
+        }
+        Rc::make_mut(&mut longer.program).until = until;
+        let findings = judge(
+            &longer,
+            &end_of(&longer.program, &self.options.standing, self.events_max).0,
+        );
+        totals.retain(|total| findings.iter().any(|finding| finding.promise == *total));
+        totals
     }
 
     /// `None` if the variant cannot be made, or its run has no end.
@@ -232,21 +251,16 @@ impl CheckedDesign {
             ..self.options.clone()
         };
         let (scenario, mut options) = match variant {
-            Variant::Timings
-            | Variant::Client(_)
-            | Variant::Doubts
-            | Variant::Usage(_)
-            | Variant::Probes
-            | Variant::Probe(_) => {
+            Variant::Timings | Variant::Client(_) | Variant::Doubts | Variant::Usage(_) | Variant::EveryFault => {
                 return None;
             }
-            Variant::Timing(_, text) if self.seeks_breach => self.for_breach(text)?,
+            Variant::Timing(_, text) if self.seeks_breach => {
+                let (scenario, mut options) = self.for_breach(text)?;
+                options.tolerance.promises = self.totals_passed_by(scenario.program.until);
+                (scenario, options)
+            }
             Variant::Trial(trial) => {
                 let (scenario, mut options) = self.for_breach(&trial.text)?;
-                (options.filters, options.among) = (vec![trial.filter.clone()], trial.among.clone());
-                if let Case::LongRestart(restart) = trial.case {
-                    options.restart = Some(restart);
-                }
                 if trial.counts_growth {
                     options.tolerance.findings.clone_from(&self.options.tolerance.findings);
                 }

@@ -282,9 +282,13 @@ fn a_few_builders_leave_sound_texts() {
 
 #[test]
 #[ignore = "slow: make test-all"]
-fn builders_leave_sound_texts_in_each_story_and_template() {
+fn builders_leave_sound_texts_in_stories_and_templates() {
     let first = setting("BUILDER_SEED", 6);
-    let builders = setting("BUILDERS", 3 * stories().count() as u64);
+    // Every third builder begins with a story.
+    let builders = setting(
+        "BUILDERS",
+        crate::sample::third(0..3 * stories().count()).count() as u64,
+    );
     let done = build(first..first + builders);
     println!("{} steps have changed a text", done.len());
     assert!(done.len() as u64 >= builders);

@@ -40,7 +40,7 @@ fn the_player_speaks_of_the_harm_and_the_cause_of_missed_requests() {
     let caption = visit.view.controls.caption.to_string();
     assert_eq!(
         caption,
-        "The run has ended, and shipment 5001 has reached the outside party dhl more than once."
+        "The run has ended, and shipment 1 has reached the outside party dhl more than once."
     );
 
     visit.drop_at("warehouse-api crashes after the insert into outbox");

@@ -13,6 +13,8 @@ fn user_with(text: &str, is_full: bool) -> RandomUser {
     let mut user = RandomUser::new(0);
     user.storages.is_full = is_full;
     user.paste(text);
+    finish(&mut user.model);
+    user.send(PageMessage::Pause);
     user
 }
 
@@ -78,7 +80,7 @@ fn forbid_it_stores_the_promise_without_the_trial() {
     let mut user = user_with(WALLET, false);
     let card = user.shown.verdict.clone();
     let forbid = card.answers.iter().find(|button| button.label == "Forbid it");
-    let forbid = forbid.expect("the button");
+    let forbid = forbid.unwrap_or_else(|| panic!("no button: {card:?}"));
     user.send(ResultMessage::Accept(forbid.offer));
     assert_eq!(stored(&user), [format!("{WALLET}{}\n", forbid.text)]);
     assert_ne!(*user.model.session.text, *stored(&user)[0]);

@@ -87,5 +87,6 @@ fn a_mail_on_show_gets_its_choice_first_and_no_cure_of_another_service_with_it()
 
 #[test]
 fn a_mail_that_is_repeated_without_a_crash_is_a_flaw_and_gets_no_choice_of_its_own() {
-    assert_eq!(offers(&text("../public-reports/one-recipient-repeats-all")), []);
+    let design = text("../public-reports/one-recipient-repeats-all") + SECOND_FLAW;
+    assert_eq!(offers(&design), []);
 }

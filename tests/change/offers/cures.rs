@@ -164,9 +164,9 @@ fn a_shared_inbox_gets_its_consumer_in_the_check_too() {
 
 #[test]
 fn an_inbox_that_commits_early_gets_one_transaction_around_all_its_work() {
-    // With the report's own lease, an outage uses up the attempts. That is a second flaw.
+    // With the report's own lease, an outage of less than a day uses up the attempts. That is a second flaw.
     let report = text("../public-reports/unfinished-marker-answers-500");
-    for design in [text("early-inbox"), replaced(&report, "lease 30s", "lease 2min")] {
+    for design in [text("early-inbox"), replaced(&report, "lease 30s", "lease 5h")] {
         let all = offers(&design);
         assert_eq!(
             Vec::from_iter(all.iter().map(named)),

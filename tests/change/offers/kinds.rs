@@ -491,9 +491,7 @@ fn the_columns_of_an_outbox_have_the_types_of_their_values() {
 
 #[test]
 fn curing_one_of_two_services_is_a_step() {
-    // A crash of the sender before its message always gives a wrong total.
-    let (design, _) = preset("I1").split_once("\npromise").expect("a promise");
-    let text = format!("{design}\npromise value (select count(*) from cases) = 1\n");
+    let text = preset("I1").to_owned() + super::SECOND_FLAW;
     assert_eq!(offered(&text)[0], "step inbox");
 }
 

@@ -23,6 +23,9 @@ use crate::texts::*;
 use crashpoint::base::texts::Language;
 use crashpoint::change::edits::{Caveat, Offer, OfferKind, OfferSearch, switches};
 
+/// Makes each cure of a design a partial one.
+const SECOND_FLAW: &str = include_str!("../../fixtures/offers/second-flaw.txt");
+
 pub fn offers(text: &str) -> Vec<Offer> {
     let mut search = OfferSearch::new(text, &support::read(text));
     while !search.advance(u64::MAX) {}

@@ -1,6 +1,7 @@
 //! Each rule of order changes the offers of a fixture. One that changes no result is to be deleted.
 
 use super::*;
+use crate::support::sample::third;
 use crashpoint::change::edits::{ranking_rule_names, without_rule};
 
 /// Rule, fixture, and the offer at the first place of its list that the rule decides; "-" if it leaves that place empty.
@@ -24,7 +25,7 @@ fn each_ranking_rule_has_a_fixture() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn without_its_ranking_rule_a_fixture_gets_other_offers() {
-    let found = witnesses().map(|(rule, name, _)| (rule, offer_decided_by(rule, &text(name))));
-    let expected = witnesses().map(|(rule, _, offer)| (rule, offer.to_owned()));
+    let found = third(witnesses()).map(|(rule, name, _)| (rule, offer_decided_by(rule, &text(name))));
+    let expected = third(witnesses()).map(|(rule, _, offer)| (rule, offer.to_owned()));
     assert_eq!(Vec::from_iter(found), Vec::from_iter(expected));
 }

@@ -1,6 +1,6 @@
 //! An offer names the runs in which it does worse than its original.
 
-use super::offers;
+use super::{SECOND_FLAW, offers};
 use super::{assessed, fixture, replaced};
 use crate::support;
 use crashpoint::base::texts::Language;
@@ -58,7 +58,10 @@ fn an_offer_names_a_fault_under_which_only_it_fails() {
             "lost",
         ),
     ] {
-        let original = fixture(&format!("../public-reports/{report}"));
+        let mut original = fixture(&format!("../public-reports/{report}"));
+        if report == "double-click-refunds-twice" {
+            original += SECOND_FLAW;
+        }
         let offer = &offers(&original)[0];
         let sentence =
             format!("Worse than the original {condition}: {words}. To see it, use `{fault}` and no other fault.");

@@ -46,7 +46,8 @@ fn a_cure_that_leaves_the_failure_on_show_must_gain_something_else() {
 
 #[test]
 fn a_race_gets_its_lock_before_a_key_that_would_hide_it() {
-    assert_eq!(named(&first(&report("double-click-refunds-twice"))), "step lock-rows");
+    let design = report("double-click-refunds-twice") + SECOND_FLAW;
+    assert_eq!(named(&first(&design)), "step lock-rows");
 }
 
 #[test]

@@ -264,7 +264,7 @@ fn a_status_that_can_be_overtaken_only_moves_forward() {
 #[test]
 fn a_status_that_comes_with_the_message_only_moves_forward() {
     let offer = first(&textbook_input("status-in-the-message"));
-    assert_eq!(named(&offer), "step forward-status");
+    assert_eq!(named(&offer), "repair forward-status");
     assert_has(
         &offer.text,
         " and case :m.status when 'packed' then status in ('new') else true end

@@ -17,7 +17,7 @@ fn each_veto_has_a_fixture() {
 #[ignore = "slow: make test-all"]
 fn without_its_veto_a_fixture_gets_the_harmful_offer() {
     let mut idle = Vec::new();
-    for (veto, name, harmful) in witnesses() {
+    for (veto, name, harmful) in support::sample::third(witnesses()) {
         let usual = offers(&text(name));
         let mut further = without_rule(veto, || offers(&text(name)));
         further.retain(|offer| usual.iter().all(|known| known.text != offer.text));

@@ -208,7 +208,12 @@ fn the_files_of_gitignore_are_left_out_unless_they_are_named() {
     for (path, docs) in [(".", "docs"), ("docs", "docs"), (&absolute, &absolute)] {
         let left_out = format!("2 ignored files or folders ({docs}/b.old.crash, {docs}/built)");
         let closing = format!("Checked 2 scenarios and 0 diagrams. Left out: {left_out}.\n");
-        assert_eq!(folder.check(path), (0, String::new(), closing), "{path}");
+        let (status, out, notes) = folder.check(path);
+        assert_eq!(
+            (status, &*out, super::without_scopes(&notes)),
+            (0, "", closing),
+            "{path}"
+        );
     }
     assert_eq!(folder.check("docs/built").0, 1);
     assert_eq!(folder.check("docs/b.old.crash").0, 1);

@@ -49,7 +49,16 @@ impl Drop for Folder {
 #[track_caller]
 fn assert_passes((status, out, error): (i32, String, String)) {
     assert_eq!((status, &*out), (0, ""), "{error}");
+    let error = without_scopes(&error);
     assert!(error.starts_with("Checked ") && error.lines().count() == 1, "{error}");
+}
+
+/// Leaves out the note with which each design that holds states its scope.
+fn without_scopes(notes: &str) -> String {
+    let lines = notes.split_inclusive('\n');
+    lines
+        .filter(|line| !line.contains(" other faults, one at a time"))
+        .collect()
 }
 
 fn check_in(folder: &Path, arguments: &str) -> (i32, String, String) {
@@ -84,7 +93,7 @@ fn a_broken_design_is_reported_at_the_step_before_the_crash() {
 }
 
 #[test]
-fn nothing_is_printed_for_a_repaired_design() {
+fn only_its_scope_is_printed_for_a_repaired_design() {
     let folder = Folder::new("repaired");
     folder.write("order.crash", REPAIRED);
     for format in ["text", "markdown"] {

@@ -1,7 +1,7 @@
 //! Uuids differ everywhere, and an order by random ones gets a doubt.
 
 use super::{doubted_lines, example, logged};
-use crate::texts::replaced;
+use crate::texts::{replaced, swept};
 
 /// The value of each expression, from a database of its own.
 fn drawn(values: &[&str]) -> Vec<String> {
@@ -45,11 +45,14 @@ fn a_statement_that_waits_for_a_lock_draws_no_uuid_twice() {
 #[test]
 fn a_cursor_gets_a_doubt_unless_its_uuids_rise() {
     let text = example("uuid-cursor").replace("times 10", "times 2");
-    assert_eq!(doubted_lines(&text, "spelling"), [15]);
-    assert_eq!(
-        doubted_lines(&replaced(&text, "gen_random_uuid", "uuidv7"), "spelling"),
-        [0; 0]
-    );
+    // Either cursor also fails, by an insert that comes late.
+    let lines = |text: &str| {
+        let sweep = swept(text);
+        let doubts = sweep.doubts().iter().filter(|doubt| doubt.kind == "spelling");
+        Vec::from_iter(doubts.map(|doubt| doubt.line))
+    };
+    assert_eq!(lines(&text), [15]);
+    assert_eq!(lines(&replaced(&text, "gen_random_uuid", "uuidv7")), [0; 0]);
 }
 
 #[test]

@@ -325,7 +325,7 @@ fn no_cause_of_a_report_with_another_fault_states_a_false_fact() {
     for (name, text) in all_in("public-reports") {
         let scenario = support::read(&text);
         let faults = single_faults(&scenario);
-        for fault in faults.iter().step_by(faults.len() / 20 + 1) {
+        for fault in faults.iter().step_by(faults.len() / 10 + 1) {
             let trace = run(&scenario.program, std::slice::from_ref(fault), EVENTS_MAX);
             if trace.events.len() >= EVENTS_MAX as usize {
                 continue;

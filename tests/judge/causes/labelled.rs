@@ -154,6 +154,10 @@ fn every_reason_is_reached() {
         include_str!("../../fixtures/offers/requeue-breaks-index.crash"),
         include_str!("../../fixtures/public-reports/parents-hold-all-slots.crash"),
         include_str!("../../fixtures/public-reports/failed-run-has-no-successor.crash"),
+        concat!(
+            include_str!("../../fixtures/every-fault/called-unused.crash"),
+            "crash after Clerk.select-bids.1 restart 3min\n"
+        ),
         include_str!("../../fixtures/verdicts/flag-reset.crash"),
         include_str!("../../fixtures/verdicts/release-at-start.crash"),
         include_str!("../../fixtures/verdicts/lease-at-start.crash"),

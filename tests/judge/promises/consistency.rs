@@ -109,7 +109,9 @@ fn in_words(scenario: &Scenario, faults: &[Fault], assessment: &Assessment, lang
 #[test]
 fn verdict_numbers_and_sentence_agree_at_every_crash_point_of_every_preset() {
     let (mut found, mut verdicts) = (Vec::new(), std::collections::BTreeSet::new());
-    for (id, scenario) in support::presets() {
+    // No preset ends with a wrong value.
+    let total = support::read(include_str!("../../fixtures/every-fault/script-crashes.crash"));
+    for (id, scenario) in support::presets().into_iter().chain([("total", total)]) {
         let mut check = |faults: &[Fault], events_max| -> Trace {
             let trace = run(&scenario.program, faults, events_max);
             let assessment = assess(&scenario, faults, &trace.last, trace.ended);

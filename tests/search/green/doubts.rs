@@ -50,7 +50,7 @@ const DOUBTS: [[&str; 4]; 13] = [
         "window-of-a-minute",
         "long-restart",
         "select id",
-        "and stays down for 10 min",
+        "and stays down for 120 s",
     ],
     [
         "position-on-uuid",

@@ -22,7 +22,7 @@ fn a_swallowed_error_of_any_class_loses_the_job() {
     for (handler, kind) in [
         ("on timeout", "lost-request"),
         ("on refused", "refusal"),
-        ("on unreachable", "refusal"),
+        ("on unreachable", "outage"),
         ("on error", "refusal"),
     ] {
         let expected = (kind.to_owned(), Verdict::Broken(FindingKind::Lost));

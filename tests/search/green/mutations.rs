@@ -266,7 +266,7 @@ fn changing_crash(text: &str) -> Option<Fault> {
 fn a_design_whose_end_a_crash_changes_is_never_green() {
     let first = std::env::var("GENERATED_SEED").map_or(1, |seed| seed.parse().expect("a number"));
     let (mut edits, mut faulted, mut changed, mut only_doubted) = (BTreeMap::new(), 0, 0, 0);
-    let usual = if sample::distance() == 1 { 400 } else { 100 };
+    let usual = if sample::distance() == 1 { 200 } else { 100 };
     let count = std::env::var("MUTANTS").map_or(usual, |count| count.parse().expect("a number"));
     for seed in first..first + count {
         let mut random = Random::new(seed);

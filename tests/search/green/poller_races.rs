@@ -33,7 +33,7 @@ fn a_cursor_that_stays_behind_the_clock_fails_only_by_a_longer_stall() {
         "t = now() - 10s",
     ));
     assert!(
-        matches!(sweep.doubts(), [only] if only.message.contains("stalls for 120 s")),
+        matches!(sweep.doubts(), [only] if only.message.contains("held up for 120 s")),
         "{sweep}"
     );
 }

@@ -23,15 +23,15 @@ fn each_flaw_has_a_doubt_whose_run_breaks_a_promise() {
             "refusal",
             "If Relay gets an error during the publish",
         ),
-        ("hourly-cleanup", "long-restart", "stays down for 1 h 20 min"),
-        ("inbox-forgets", "long-restart", "stays down for 10 min"),
+        ("hourly-cleanup", "long-restart", "stays down for 1 h 11 min"),
+        ("inbox-forgets", "long-restart", "stays down for 180 s"),
     ] {
         let sweep = super::doubts::tried(&doubtful(name));
         let [doubt] = sweep.doubts() else {
             panic!("{name}: {sweep}")
         };
         assert!(
-            doubt.is_failure == (name != "hourly-cleanup") && doubt.kind == kind && doubt.message.contains(said),
+            doubt.is_failure && doubt.kind == kind && doubt.message.contains(said),
             "{name}: {sweep}"
         );
         let run = crashpoint::load(doubt.text.as_ref().expect("a run"))

@@ -81,20 +81,9 @@ fn a_second_copy_is_tried_wherever_two_passes_take_from_a_queue() {
             &[("      sleep 2s\n", "")],
             &[(" x2", ""), ("orders as", "orders parallel 2 as")],
             &[("orders as", "orders prefetch 10 as")],
-            &[
-                ("orders as", "orders prefetch 10 as"),
-                (
-                    "at 1s publish",
-                    "at 1s publish orders (id = 2, key = 2)\n  at 1s publish",
-                ),
-            ],
             &[(
                 "at 1s publish",
                 "at 1s\n    publish orders (id = 2, key = 2)\n    publish",
-            )],
-            &[(
-                "at 1s publish",
-                "at 1s publish orders (id = 2, key = 2)\n  at 1s publish",
             )],
             &[(" x2", ""), ("promise", second_service)],
             &[
@@ -103,6 +92,19 @@ fn a_second_copy_is_tried_wherever_two_passes_take_from_a_queue() {
                 ("bus.orders", "bus.orders where id > 0"),
             ],
         ],
+    );
+}
+
+#[test]
+fn receivers_that_are_all_busy_get_their_copy_by_a_stall() {
+    let busy = (
+        "at 1s publish",
+        "at 1s publish orders (id = 2, key = 2)\n  at 1s publish",
+    );
+    assert_breaks(
+        "slow-check-then-insert",
+        ("slow-step", Duplicate),
+        &[&[busy], &[busy, ("orders as", "orders prefetch 10 as")]],
     );
 }
 
@@ -401,7 +403,11 @@ fn any_request_can_be_the_one_that_takes_the_last_seat() {
                 ("at most 1", &format!("at most {seats}")),
             ],
         );
-        assert_eq!(first_doubt(&text), Some(("slow-step", Some(Growth))), "{text}");
+        // A message that is held back can meet the next request, too.
+        assert!(
+            matches!(first_doubt(&text), Some(("slow-step" | "order", Some(Growth)))),
+            "{text}"
+        );
 
         let locked = replaced(&text, "where id = :m.course_id", "where id = :m.course_id for update");
         assert_eq!(first_doubt(&locked), None, "{locked}");

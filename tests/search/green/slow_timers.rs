@@ -76,8 +76,11 @@ fn no_second_sweeper_is_offered() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn a_sweep_waits_for_a_cut_off_of_days_with_the_limit_that_is_chosen() {
-    let text = fixture("../verdicts/sweeper-after-two-days");
+    let skipped = fixture("../verdicts/sweeper-after-two-days");
+    // No poll with this condition can be skipped.
+    let text = skipped.replace("claimed_at < now() - interval", "(now() - claimed_at) * 1 > interval");
     for name in ["sweep", "check"] {
+        assert_eq!(command(&[name], &skipped).0, 0);
         let (_, printed) = command(&[name], &text);
         assert!(printed.contains("Raise `--events`"), "{printed}");
 

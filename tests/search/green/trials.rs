@@ -22,7 +22,7 @@ fn assert_holds(text: &str) {
 #[test]
 fn the_first_offer_cures_a_failure_that_needs_no_crash() {
     for (name, failure, offer) in [
-        ("async-unconfirmed", "lost if Relay gets no reply", "await confirmation"),
+        ("async-unconfirmed", "lost if Relay gets an error", "await confirmation"),
         (
             "dedupe-drops-other-content",
             "lost without any crash",
@@ -52,7 +52,7 @@ fn the_first_offer_cures_a_failure_that_needs_no_crash() {
 
 #[test]
 fn a_stall_outlasts_a_claim_of_any_length_and_a_check_of_the_claim_cures_it() {
-    for (claim, stall) in [("40 seconds", "stalls for 51 s"), ("5 minutes", "stalls for 360 s")] {
+    for (claim, stall) in [("40 seconds", "stalls for 41 s"), ("5 minutes", "stalls for 360 s")] {
         let text = replaced(&text("trials/lease-takeover"), "5 minutes", claim);
         assert_fails(&text, &["duplicate if Worker", stall, "Check the claim"]);
         assert_holds(&replaced(
@@ -67,15 +67,14 @@ fn a_stall_outlasts_a_claim_of_any_length_and_a_check_of_the_claim_cures_it() {
 }
 
 #[test]
-fn a_late_message_waits_up_to_ten_minutes_for_the_next_one_and_a_version_cures_it() {
+fn a_late_message_waits_up_to_a_day_for_the_next_one_and_a_version_cures_it() {
     let text = text("trials/distant-inputs");
-    for time in ["at 2min", "at 9min"] {
+    for time in ["at 2min", "at 20min", "at 23h"] {
         assert_fails(
             &replaced(&text, "at 2min", time),
             &["wrong value if one message overtakes", "Give each message a version"],
         );
     }
-    assert_holds(&replaced(&text, "at 2min", "at 20min"));
 
     let versioned = [
         ("city text)", "city text, version int)"),
@@ -122,7 +121,7 @@ fn a_design_that_fails_is_not_said_to_hold_with_its_dead_letters() {
 #[test]
 fn a_consumer_that_stalls_beyond_its_lease_writes_an_old_state() {
     let grouped = super::streams(&["repair", "--text=1"], &text("offers/group-by-key")).1;
-    assert_fails(&grouped, &["stalls for 360 s", "Give each message a version"]);
+    assert_fails(&grouped, &["stalls for 46 s", "Give each message a version"]);
 }
 
 #[test]
@@ -158,7 +157,10 @@ fn the_default_of_a_client_or_server_fails_a_design_and_its_sentence_cures_it() 
         (
             "jdbc-batch-one-duplicate",
             "`on conflict do nothing`",
-            ("values (:m.id) for", "values (:m.id) on conflict do nothing for"),
+            (
+                "(:m.id) for each m in messages",
+                "(:m.id) on conflict do nothing for each m in messages\n    if known fail",
+            ),
         ),
         ("cut-client-keeps-lock", "without `skip locked`", (" skip locked", "")),
     ] {

@@ -48,6 +48,7 @@ pub fn Why(
                     }) }
                 </ul>
             </div>
+            <p class="why-scope" hidden={verdict.design.scope.is_empty()}>{ &verdict.design.scope }</p>
             <p class="why-assumptions" hidden={verdict.design.assumptions.is_empty()}>{ with_code(&verdict.design.assumptions) }</p>
             <p class="why-ended" hidden={verdict.ended.is_none()}>{ verdict.ended.clone().unwrap_or_default() }</p>
             { notes(&findings.notes, send) }

@@ -16,6 +16,8 @@ pub struct DesignView {
     pub warning: String,
     /// "Holds only if bank drops repeats by the key order_id."; mostly empty.
     pub assumptions: String,
+    /// "All 39 crash points hold, and 412 other faults, …"; empty unless the design holds.
+    pub scope: String,
 }
 
 /// `run` is the verdict on show.
@@ -69,7 +71,7 @@ fn before_count(harm: &CrashHarm, run: Verdict, language: Language) -> DesignVie
         } else {
             String::new()
         },
-        assumptions: String::new(),
+        ..DesignView::default()
     }
 }
 
@@ -122,6 +124,10 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
     DesignView {
         count,
         warning,
+        scope: match result.scope_sentence(language) {
+            Some(scope) if is_final && !is_broken(run) => scope,
+            _ => String::new(),
+        },
         assumptions: match is_final {
             true if is_broken(run) => result.conditions_of_failure(language).join(" "),
             true => result.conditions_beside_doubts(language).join(" "),

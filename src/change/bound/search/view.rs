@@ -91,6 +91,7 @@ impl BoundSearch {
         let mut samples = self.samples.row(self.values.scale, true).map(|(_, sample)| sample);
         let doubt = samples.find(|sample| sample.outcome() == Outcome::Unknown && !sample.is_cut);
         Notes {
+            outlasted: self.outlasted.clone(),
             failed_trial: Translated::new(|language| match &self.failed_trial {
                 Some((value, trial)) => texts::bound_fails_trial(
                     language,

@@ -3,11 +3,11 @@
 use crate::base::limits::REPAIR_EVENTS;
 use crate::change::edits::read;
 use crate::engine::simulation::{self, Trace};
-use crate::judge::verdict::{self, Assessment, Note, Verdict};
+use crate::judge::verdict::{self, Assessment, BrokenHow, Note, Verdict};
 use crate::language::edit;
 use crate::language::outline::Outline;
 use crate::model::program::{Fault, FaultKind, FaultLocation, FindingKind, MissingSite, Point, Scenario};
-use crate::search::{BrokenHow, causes};
+use crate::search::causes;
 use std::rc::Rc;
 
 /// Limit of events of a run with the faults of the text.

@@ -6,9 +6,9 @@ use crate::base::sorting::Inserting;
 use crate::base::value::Name;
 use crate::change::edits::read;
 use crate::change::edits::table::EDITS;
-use crate::judge::verdict::{Note, Verdict};
+use crate::judge::verdict::{BrokenHow, Note, Verdict};
 use crate::model::program::{FaultKind, FindingKind, Relation, Scenario};
-use crate::search::{BrokenHow, CheckState, CrashOutcomes, DesignCheck, PointCount, WaysToFail};
+use crate::search::{CheckState, CrashOutcomes, DesignCheck, PointCount, WaysToFail};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -9,7 +9,7 @@ use crate::change::edits::read;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::switches::{SwitchKind, set_to};
 use crate::judge::describe::fault_as_condition;
-use crate::search::probe_faults;
+use crate::search::compared_faults;
 
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::texts::{self, Language};
@@ -160,9 +160,9 @@ impl SideBySide {
                 open.push_back((Situation::SecondInstance(service), [one, Rc::clone(other)], Vec::new()));
             }
         }
-        let probes = probe_faults(&designs[1].run.text, offered, REPAIR_EVENTS).into_iter();
+        let races = compared_faults(&designs[1].run.text, offered, REPAIR_EVENTS).into_iter();
         open.extend(
-            probes
+            races
                 .filter(|fault| !singles.contains(fault))
                 .map(|fault| replaced(vec![fault])),
         );

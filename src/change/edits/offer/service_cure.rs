@@ -8,10 +8,10 @@ use crate::change::edits::design::swept::Swept;
 use crate::change::edits::reading::outbox::TARGET;
 use crate::change::edits::reading::words::mentions;
 use crate::judge::describe::is_mailer;
-use crate::judge::verdict::Verdict;
+use crate::judge::verdict::{BrokenHow, Verdict};
 use crate::language::outline::{Block, Outline};
 use crate::model::program::{FindingKind, Program, Relation, Service};
-use crate::search::{BrokenHow, WayToFail};
+use crate::search::WayToFail;
 
 /// Failures that get a sentence. The others are listed in one.
 const NAMED_MAX: usize = 2;

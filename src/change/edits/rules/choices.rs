@@ -10,10 +10,9 @@ use crate::change::edits::design::swept::Swept;
 use crate::change::edits::offer::service_cure::{edited_service, makers_of, spans_services};
 use crate::change::edits::table::{EditRole, Weaker, exactly_once_at, is_once_in_unread_queue};
 use crate::change::edits::writing::keys::takes_no_key;
-use crate::judge::verdict::Verdict;
+use crate::judge::verdict::{BrokenHow, Verdict};
 use crate::model::program::FaultKind;
 use crate::model::program::FindingKind::{Blocked, Duplicate, Lost, Stuck};
-use crate::search::BrokenHow;
 use crate::search::WayToFail;
 use std::rc::Rc;
 

@@ -13,9 +13,9 @@ use super::judgement::{variations, worst_with_variations};
 use crate::base::value::Name;
 use crate::change::edits::design::candidate::Candidate;
 use crate::change::edits::design::swept::Swept;
-use crate::judge::verdict::{Note, Verdict};
+use crate::judge::verdict::{BrokenHow, Note, Verdict};
 use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck};
-use crate::search::{BrokenHow, CheckState, DesignCheck, WayToFail};
+use crate::search::{CheckState, DesignCheck, WayToFail};
 
 /// A duplicate is a fair price for the end of one of these.
 const WORTH_A_DUPLICATE: [FindingKind; 5] = [Phantom, Lost, Stuck, Blocked, DeadLettered];

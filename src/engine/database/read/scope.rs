@@ -39,8 +39,16 @@ impl Scope for ReadScope<'_> {
         self.outer.me()
     }
     fn now(&self) -> Millis {
-        self.reader.meter.is_volatile.set(true);
+        self.reader.meter.clock_reads.update(|reads| reads + 1);
         self.outer.now()
+    }
+    fn explain_clock(&self, holds_for: Option<Millis>) {
+        let meter = self.reader.meter;
+        meter.clock_reads.update(|reads| reads - 1);
+        meter
+            .holds_for
+            .set(meter.holds_for.get().into_iter().chain(holds_for).min());
+        self.outer.explain_clock(holds_for);
     }
     fn fresh(&self, prefix: &str) -> i64 {
         self.outer.fresh(prefix)
@@ -56,7 +64,7 @@ impl Scope for ReadScope<'_> {
         }
     }
     fn clock(&self) -> Millis {
-        self.reader.meter.is_volatile.set(true);
+        self.reader.meter.clock_reads.update(|reads| reads + 1);
         self.outer.clock()
     }
     fn uuid(&self) -> Value {

@@ -48,6 +48,8 @@ pub(super) struct BranchFrame<V> {
     /// Work at which the next comparison is allowed, and the interval after it.
     pub compare_at: u64,
     pub compare_interval: u64,
+    /// The earliest end of its last fault, until that time has come.
+    pub fault_ends_at: Option<Millis>,
 }
 
 impl<V> BranchFrame<V> {
@@ -76,6 +78,7 @@ impl<V> BranchFrame<V> {
             misses: Vec::new(),
             compare_at: 0,
             compare_interval: COMPARE_INTERVAL,
+            fault_ends_at: None,
         }
     }
 
@@ -84,9 +87,15 @@ impl<V> BranchFrame<V> {
         // Candidates exist only after a turn that kept `before`.
         let mut world = self.before.as_ref().unwrap_or(&self.world).clone();
         world.arm(program, &fault);
+        let fault_ends_at = world
+            .agenda
+            .next_at()
+            .zip(fault.length())
+            .map(|(at, length)| at + length);
         let mut faults = self.faults.clone();
         faults.push(fault);
         BranchFrame {
+            fault_ends_at,
             order: self.order.clone(),
             ..BranchFrame::new(world, Rc::clone(&self.facts), faults, self.faults_left - 1, index + 1)
         }

@@ -149,7 +149,7 @@ impl Kernel<'_> {
         };
         let wait = backoff(task.setbacks);
         if wait > TRAVEL {
-            task.rests_until = now + wait;
+            self.rest(id, wait);
         } else if !task.fetched.is_empty() && is_plain {
             self.world.agenda.add(now, AgendaEntry::Continue { task: id });
         }
@@ -172,6 +172,9 @@ impl Kernel<'_> {
             TriggerKind::Follow { .. } => {
                 self.make_idle(id, !failed);
                 let wait = if failed { FOLLOW_AGAIN } else { TRAVEL };
+                if failed && self.skips_retries() {
+                    self.rest(id, wait);
+                }
                 self.world.agenda.add(now + wait, AgendaEntry::Ask { task: id });
             }
             TriggerKind::Every(every) => {
@@ -181,7 +184,7 @@ impl Kernel<'_> {
                 if !live {
                     self.record_idle(instance, trigger);
                 }
-                if !live && !failed {
+                if !live && (!failed || self.world.has_unreachable_party()) || self.skips_retries() {
                     self.note_idle_round(instance, trigger);
                 }
                 // A pass that only read will do the same again.

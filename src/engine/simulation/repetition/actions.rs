@@ -130,6 +130,10 @@ impl Kernel<'_> {
         let memory = Vec::from_iter((0..).zip(state.memory.iter()).map(hidden));
         let is_first_step = event.cause.is_none() || event.cause == state.started_by;
         let memory = self.world.masked(&memory).unwrap_or(memory);
+        // A list that grows with each retry would take quadratic time, and a search has many such runs.
+        if self.program.settings.is_abridged {
+            self.world.work += memory.iter().filter_map(Value::weight).sum::<u64>();
+        }
         self.world.note_action(signature(&(instance, memory)), instance, None);
         match &event.kind {
             EventKind::Delivery { deliveries: 1, .. } | EventKind::Followed { .. } if is_of_backlog => {

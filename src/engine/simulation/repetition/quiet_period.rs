@@ -41,6 +41,21 @@ impl World {
         true
     }
 
+    /// Work that has repeated itself during a fault gets a whole period after it.
+    pub(in crate::engine::simulation) fn watch_end_of_fault(&mut self) {
+        let Some(watch) = &self.watch else { return };
+        let Some(((_, planned), entry)) = self.agenda.entries().next() else {
+            return;
+        };
+        let ends_fault = matches!(
+            entry,
+            AgendaEntry::Up { .. } | AgendaEntry::Heal | AgendaEntry::Resume { .. } | AgendaEntry::Restart { .. }
+        );
+        if ends_fault && planned < watch.new_sequence {
+            self.begin_quiet_period();
+        }
+    }
+
     pub(super) fn note_progress(&mut self) {
         self.begin_quiet_period();
         if let Some(mask) = self.mask_mut() {

@@ -15,6 +15,7 @@ pub(super) fn parts(
     language: Language,
 ) -> Vec<Part> {
     let mut items = Draft::of(now.text).map_or_else(Vec::new, |draft| draft.sentences(language));
+    items.extend(now.result.iter().filter_map(|result| result.scope_sentence(language)));
     items.extend(now.result.iter().flat_map(|result| match result.verdict.is_healthy() {
         true => result.conditions_beside_doubts(language),
         false => result.conditions_of_failure(language),

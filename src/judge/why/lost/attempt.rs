@@ -85,7 +85,7 @@ impl LostItem<'_, '_> {
         let is_own = |id: EventId| message.is_none_or(|message| trace.concerns(id, message));
         let is_accepted = |id| trace.is_ack(id) && trace.error_class(id).is_none();
         if let Some(ack) = pass.first_step(|id| *id > step && is_accepted(*id) && is_own(*id)) {
-            return say!(trace, [step, ack] => why_acked_after_failure(clause(failure)));
+            return self.acked_after(failure, ack);
         }
         if let Some((by, row)) = self.closed().filter(|(by, _)| pass.steps.contains(by)) {
             let write = trace.last_write(row, &[], by + 1)?;

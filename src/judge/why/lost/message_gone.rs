@@ -193,7 +193,7 @@ impl LostItem<'_, '_> {
             return Some(reason);
         }
         if let Some(failure) = earlier.iter().find_map(|step| self.lasting_failure(*step)) {
-            return say!(trace, [failure.event, ack] => why_acked_after_failure(clause(failure)));
+            return self.acked_after(failure, ack);
         }
 
         if let Some(end) = self.incident_after_ack(ack) {

@@ -25,7 +25,7 @@ impl<'s> LostItem<'_, 's> {
                 (self.has_passed(id, row)).then_some((id, ahead))
             })?;
             let events = [vec![committed, trace.commits(ahead).next()?], trace.pass(read)].concat();
-            say!(trace, events => why_committed_late(place(row.relation), who(read)))
+            say!(trace, events => why_committed_late(place(row.relation), who(read)))?.cured_by("position")
         })
     }
 

@@ -52,7 +52,9 @@ impl LostItem<'_, '_> {
         let is_sent = |id| is_work(id) && trace.statement(id).is_none() && self.journey.events.contains(&id);
         match self.read_before_insert(by, row) {
             Some(read) => say!(trace, [by, read] => why_closed_unread(place(table), who(by))),
-            None if is_deleted => say!(trace, [by] => why_deleted_unsent(place(table), who(by))).filter(|_| is_unsent),
+            None if is_deleted => say!(trace, [by] => why_deleted_unsent(place(table), who(by)))
+                .filter(|_| is_unsent)?
+                .cured_by("retention"),
             // Leave this to `error_not_retried`, which is more specific.
             None if self.error_not_retried().is_some() => None,
             None if is_taker && trace.other_item(mark).is_none() && !trace.before(mark).any(is_sent) => {

@@ -19,6 +19,10 @@ pub(crate) struct Timers {
     times: Vec<Millis>,
     /// Those that are an age or a timeout, and not the time of a trigger or of work.
     pub ages: Vec<Millis>,
+    /// All but the times of inputs and starts.
+    pub waits: Vec<Millis>,
+    /// Ages that are written as a number of seconds. Only the lengths of faults use them.
+    pub seconds: Vec<Millis>,
     fastest_poll: Option<Millis>,
     slowest_poll: Millis,
 }

@@ -63,10 +63,4 @@ impl ValueFlow {
         let current_times = self.reached_through(BTreeSet::from([Holder::Clock]), &|assignment| !assignment.is_stored);
         self.decisions_on(&current_times).next().is_some()
     }
-
-    /// As [`ValueFlow::compares_with_clock`], but a time from a row or a message counts, too.
-    pub fn compares_times(&self) -> bool {
-        let times = self.reached(BTreeSet::from([Holder::Clock]), |_| true);
-        self.decisions_on(&times).next().is_some()
-    }
 }

@@ -117,6 +117,9 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.trace.events.iter().any(|event| event.kind == EventKind::Restart) && s.uses_memory()
     }),
     ("WHO renews a row in PLACE again and again", |s| s.written().count() > 2),
+    ("writes to PLACE, and nothing calls it", |s| {
+        s.facts().all(|fact| fact.stamp == INITIAL)
+    }),
     ("No service writes to PLACE", |s| {
         s.facts().all(|fact| fact.stamp == INITIAL)
     }),
