@@ -65,7 +65,7 @@ pub(super) struct WithVerdict<'a, R> {
     pub scope: Option<ScopeReport>,
 }
 
-/// What a design that holds was checked with.
+/// The crash points and faults that a green design has passed.
 #[derive(Clone, Serialize)]
 pub struct ScopeReport {
     crash_points: usize,

@@ -30,7 +30,7 @@ pub(crate) struct InputsAlone {
     known: RefCell<Vec<(ChangedInputs, Vec<BrokenHow>)>>,
 }
 
-/// What breaks without the fault, too.
+/// The promises that break without the fault, if the inputs are changed in the same way.
 pub(crate) struct InputHarm {
     pub broken: Vec<BrokenHow>,
     /// An input or a part of it is left out, and not only late.

@@ -1,12 +1,11 @@
 //! The outage that the attempts of a message outlast.
 
+use super::scale::DAY;
 use crate::base::limits::CHECK_EVENTS;
 use crate::base::value::Millis;
 use crate::engine::simulation::run;
 use crate::engine::simulation::trace::EventKind;
 use crate::model::program::{Fault, FaultTime, Party, Point, Scenario, Side};
-
-const DAY: Millis = 86_400_000;
 
 /// The time from the first attempt to the last, while the first party that the receiver of a queue needs is down. `None` if it needs none.
 pub(super) fn outlasted(scenario: &Scenario, queue: &str) -> Option<Millis> {

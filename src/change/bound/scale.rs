@@ -6,7 +6,7 @@ use crate::base::value::Millis;
 pub(super) const SECOND: Millis = 1_000;
 const MINUTE: Millis = 60 * SECOND;
 const HOUR: Millis = 60 * MINUTE;
-const DAY: Millis = 24 * HOUR;
+pub(super) const DAY: Millis = 24 * HOUR;
 
 /// The longest time that a text can state.
 pub(super) const TIME_MAX: Millis = crate::base::limits::DAYS * DAY;

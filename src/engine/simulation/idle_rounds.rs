@@ -37,7 +37,8 @@ impl Kernel<'_> {
         true
     }
 
-    /// The number of rounds that can be skipped, a multiple of `cycle`, and their period. If there are none, it notes that a round begins.
+    /// Returns the number of rounds to skip, and their period. The number is a multiple of `cycle`.
+    /// If no round can be skipped, it records the start of a new round and returns `None`.
     pub(super) fn rounds_to_skip(
         &mut self,
         poller: (InstanceId, u16),
@@ -48,7 +49,7 @@ impl Kernel<'_> {
         if let Some(period) = self.world.idle_period(self.program, entry)
             && let Some(next_change) = self.next_change()
         {
-            // Then the next round can lie behind the end of the run.
+            // If only idle polls remain, an abridged run skips its last rounds, too.
             let is_over = self.program.settings.is_abridged && self.world.idles_for_ever(self.program);
             let last_rounds = if is_over { -1 } else { LAST_ROUNDS };
             let rounds = (next_change - self.world.longest_drawing_round() - now) / period - last_rounds;

@@ -65,7 +65,7 @@ impl FaultLengths {
             gaps = BTreeSet::from([gap]);
         }
 
-        // What passes a slow step may need a poll on its way, and so may what waits for an age.
+        // The next input may need a poll before it overtakes a slow step. An age, too, takes effect only at the next poll.
         let passing = gaps.iter().flat_map(|gap| [gap + work, gap + work + poll]);
         let passing = BTreeSet::from_iter(passing.map(beyond));
         let mut all = passing.clone();

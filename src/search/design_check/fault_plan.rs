@@ -74,9 +74,9 @@ pub(super) fn all(design: VariantText) -> VecDeque<PlannedSweep> {
         if *length != RESTART_DEFAULT {
             plan.add_kinds(&[Crash], Some(*length), Promises);
         }
-        // What lets an input pass is told as a race, and what outlasts a lease or a claim as a stall: they have different cures.
+        // The first kind that fails is reported, and the cures differ: a delay shows a race, and a pause shows an expired lease or claim.
         let stalls = match *length <= plan.lengths.shortest_timeout || plan.lengths.passing.contains(length) {
-            // The sweep of a race has had no more time, but only a written end can come too soon for it.
+            // The sweep for races has tried this delay already. It is repeated only if a written `until` may have cut that run short.
             true if plan.lengths.races.contains(length) && !has_written_end => &[Pause][..],
             true => &[Delay, Pause],
             false => &[Pause, Delay],
