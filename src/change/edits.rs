@@ -2,7 +2,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `reading`, `writing` | the lines of a text and the facts of its program; the lines that several edits write |
+//! | `reading`, `writing` | the lines of a text, beside its `Design`; the lines that several edits write |
 //! | `outbox` | puts requests into the one outbox of their database, and takes them out again |
 //! | `table` | the named [`EDITS`], each with its traits. An edit only proposes texts |
 //! | `design` | a proposed text with its runs and its sweep |
@@ -40,6 +40,17 @@ pub use table::{EDITS, Edit};
 use crate::judge::load;
 use crate::model::program::Scenario;
 use std::rc::Rc;
+
+/// For tests: each text that an edit proposes, with the name of that edit.
+#[cfg(feature = "test-rooms")]
+pub fn proposals(text: &str, scenario: &Scenario) -> Vec<(&'static str, String)> {
+    let editable = reading::editable::Editable::new(text, scenario);
+    let mut all = Vec::new();
+    for edit in EDITS {
+        all.extend((edit.propose)(&editable).into_iter().map(|text| (edit.name, text)));
+    }
+    all
+}
 
 fn read(text: &str) -> Option<Rc<Scenario>> {
     load::read(text).ok().map(Rc::new)

@@ -102,7 +102,7 @@ impl<'a> PicturedRun<'a> {
     }
 
     pub(crate) fn wiring(&self) -> Wiring {
-        let wiring = Wiring::of(&self.scenario.program, self.language);
+        let wiring = Wiring::of(self.scenario, self.language);
         if self.followed.is_some() {
             wiring.for_excerpt()
         } else {

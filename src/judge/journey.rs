@@ -16,7 +16,6 @@ mod flow;
 mod hops;
 mod item_names;
 mod naming;
-mod write_only;
 mod writes;
 
 use crate::base::fact::{Change, EventId, INITIAL};
@@ -28,6 +27,7 @@ use crate::judge::describe::LeaseWord;
 use crate::judge::describe::Mailers;
 use crate::judge::verdict::item_key::item_key;
 use crate::judge::verdict::{self, Subject, UuidNames};
+use crate::model::program::design::Design;
 use crate::model::program::{InstanceId, Program, Promise, Relation, Request, Scenario};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -127,7 +127,11 @@ impl Journeys {
         Journeys {
             lease_word: LeaseWord::of(scenario),
             mailers: Mailers::of(scenario),
-            write_only: write_only::tables(scenario),
+            // Without a promise, every table can be the one that matters.
+            write_only: match scenario.promises.is_empty() {
+                true => Vec::new(),
+                false => Design::of(scenario).only_written_tables(),
+            },
             ..Journeys::with_promises(&scenario.promises, trace)
         }
     }

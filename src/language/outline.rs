@@ -112,6 +112,11 @@ impl<'t> Outline<'t> {
         self.line_start(block.line)..self.line_start(block.last_line + 1)
     }
 
+    /// The spaces before a block.
+    pub(crate) fn indentation(&self, block: &Block<'_>) -> usize {
+        block.words.span().start - self.line_start(block.line)
+    }
+
     /// The words as they are written, on one line.
     pub fn code(&self, words: &[Word<'_>]) -> String {
         let lines = words.chunk_by(|one, next| one.line == next.line);

@@ -5,9 +5,10 @@
 pub(crate) mod chance;
 pub(crate) mod conditions;
 pub(crate) mod control_flow;
-mod design;
+pub mod design;
 mod fault;
 mod finding;
+mod fingerprint;
 pub(crate) mod id_series;
 pub(crate) mod inputs;
 mod intake;
@@ -28,16 +29,17 @@ use crate::base::value::{Millis, Name};
 use crate::model::sql::{DatabaseSchema, TableSchema};
 use std::rc::Rc;
 
-pub use design::Design;
 pub use fault::{
     DURATION_DEFAULT, Fault, FaultKind, FaultLine, FaultLocation, FaultTime, Point, ProcessName, RESTART_DEFAULT, Side,
     StepName, StepVisits,
 };
 pub use finding::{ExpectedFinding, FindingKind};
+pub use fingerprint::Fingerprint;
 pub use intake::Intake;
 pub use lookup::{InstanceId, Party, StepId};
 pub(crate) use lookup::{TableColumn, is_status};
 pub use missing_site::MissingSite;
+pub(crate) use promise::tables_of;
 pub use promise::{
     CAUSE, EFFECT, EffectCount, OWN, Promise, PromiseKind, PromiseScope, Relation, RowSet, Sentence, SentencePart,
 };

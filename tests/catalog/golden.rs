@@ -9,7 +9,7 @@ use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
 use crashpoint::export::json::{RunReport, SweepReport};
 use crashpoint::judge::verdict;
-use crashpoint::model::program::{Design, Fault, RESTART_DEFAULT, Scenario};
+use crashpoint::model::program::{Fault, Fingerprint, RESTART_DEFAULT, Scenario};
 use std::fmt::Write;
 use std::rc::Rc;
 
@@ -25,11 +25,11 @@ fn traces() {
 #[test]
 fn sweeps() {
     let (mut text, mut numbers) = (String::new(), String::new());
-    let mut designs: Vec<(&str, Design)> = Vec::new();
+    let mut designs: Vec<(&str, Fingerprint)> = Vec::new();
     for (id, scenario) in support::all_presets() {
         let scenario = Rc::new(scenario);
         let mut report = SweepReport::new(&scenario);
-        let design = Design::of(&scenario);
+        let design = Fingerprint::of(&scenario);
         let first = designs.iter().find(|(_, known)| *known == design);
         let first = first.map_or(id, |(first, _)| *first);
         for swept in whole_sweep(&scenario, &support::faults(&scenario), EVENTS_MAX).points {

@@ -3,6 +3,7 @@
 mod bound;
 pub(crate) mod offers;
 mod public_reports;
+mod roles;
 mod suggested_keys;
 mod suggestions;
 mod switches;

@@ -7,7 +7,7 @@ use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
 use crashpoint::judge::verdict::{Assessment, Verdict, assess, unmet_expectation};
 use crashpoint::judge::why::Explainer;
-use crashpoint::model::program::{Design, FindingKind};
+use crashpoint::model::program::{FindingKind, Fingerprint};
 use crashpoint::search::{FaultFilter, Search, SearchAnswer, SearchQuery};
 use std::rc::Rc;
 
@@ -331,7 +331,7 @@ fn presets_with_the_same_program_are_stories_of_one_design() {
     let designs = |ids: &str| {
         let preset = |id: &str| support::read(scenarios::find(id).expect("a preset").text);
         let all: Vec<_> = ids.split(' ').map(preset).collect();
-        let designs = Vec::from_iter(all.iter().map(Design::of));
+        let designs = Vec::from_iter(all.iter().map(Fingerprint::of));
         let is_first = |index: &usize| !designs[..*index].contains(&designs[*index]);
         (0..designs.len()).filter(is_first).count()
     };

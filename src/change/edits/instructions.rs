@@ -28,7 +28,8 @@ pub(crate) enum Instruction {
         last: String,
     },
     Inbox {
-        consumer: String,
+        /// `None` for an inbox that stores none.
+        consumer: Option<String>,
         id: String,
     },
     /// The message or call goes into the outbox, and is no longer sent by the handler.
@@ -85,18 +86,18 @@ pub(crate) struct PartChange {
     pub instructions: Vec<Instruction>,
 }
 
-/// A design as this module reads it.
-struct Design<'d> {
+/// One of the two texts that are compared.
+struct Version<'d> {
     editable: &'d Editable<'d>,
     /// Those of the textbook form, which the review can explain in general.
     outboxes: Vec<Outbox<'d>>,
 }
 
-impl<'d> Design<'d> {
-    fn new(editable: &'d Editable<'d>) -> Design<'d> {
+impl<'d> Version<'d> {
+    fn new(editable: &'d Editable<'d>) -> Version<'d> {
         let mut outboxes = outboxes(editable);
         outboxes.retain(|outbox| outbox.has_own_form() && outbox.relay().trigger.is("every"));
-        Design { editable, outboxes }
+        Version { editable, outboxes }
     }
 
     fn service(&self, name: &str) -> Option<&'d Block<'d>> {
@@ -118,7 +119,7 @@ impl<'d> Design<'d> {
 /// The changes of the services in the order of the new text, then those of the other declarations.
 pub(crate) fn instructions(before: (&str, &Scenario), after: (&str, &Scenario)) -> Vec<PartChange> {
     let editables = [before, after].map(|(text, scenario)| Editable::new(text, scenario));
-    let (before, after) = (Design::new(&editables[0]), Design::new(&editables[1]));
+    let (before, after) = (Version::new(&editables[0]), Version::new(&editables[1]));
 
     let mut changes = Vec::new();
     for service in after.editable.declared("service") {
@@ -129,7 +130,7 @@ pub(crate) fn instructions(before: (&str, &Scenario), after: (&str, &Scenario)) 
     changes
 }
 
-fn service_changes(before: &Design<'_>, after: &Design<'_>, service: &Block<'_>) -> Vec<PartChange> {
+fn service_changes(before: &Version<'_>, after: &Version<'_>, service: &Block<'_>) -> Vec<PartChange> {
     let Some(old_service) = before.service(service.name()) else {
         return Vec::new();
     };

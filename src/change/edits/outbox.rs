@@ -21,16 +21,16 @@ mod waiting;
 pub(super) use leaving::sent_directly;
 
 use super::reading::editable::Editable;
-use super::reading::facts::{BlockFacts, StepFacts};
 use super::reading::handler::Handler;
 use super::reading::outbox::{Outbox, is_on_way_of, outboxes};
 use super::reading::relay::Relay;
 use super::reading::requests::{calls_service, is_one_way_call, target};
-use super::reading::words::{action, does, is_about};
+use super::reading::words::does;
 use super::writing::one_transaction::enclosed;
 use crate::base::sorting::SharedSort;
 use crate::language::is_valid;
 use crate::language::outline::Block;
+use crate::model::program::design::{BlockFacts, StepFacts};
 use rows::Rows;
 
 /// The lines of a pass that send, each once.
@@ -51,7 +51,7 @@ pub(super) fn direct_requests<'d>(
     let writes = |line: &&Block<'_>| editable.steps_at(line).any(|step| step.is_usual && step.writes());
     let is_job = editable
         .facts_of(trigger)
-        .is_some_and(|block| block.is_divided_job(&editable.facts));
+        .is_some_and(|block| block.is_divided_job(&editable.design.blocks));
     let is_poller = editable.is_run_by(trigger, BlockFacts::fetches_rows) && !is_job;
     if is_poller || !editable.pass_of(trigger).iter().any(writes) {
         return Vec::new();
@@ -73,13 +73,8 @@ fn is_stored<'d>(editable: &Editable<'d>, relays: &[Relay<'d>], send: &'d Block<
     let lines = editable.pass_of(send);
     relays.iter().any(|relay| {
         let writes_table = |line: &&Block<'_>| {
-            let is_that_database = editable
-                .database_at(relay.source)
-                .is_none_or(|own| editable.is_on(line, own));
-            editable.writes(line)
-                && is_about(action(line), relay.table)
-                && is_that_database
-                && is_on_way_of(editable, send, line)
+            let mut targets = editable.steps_at(line).flat_map(StepFacts::targets);
+            targets.any(|target| target == relay.table.relation) && is_on_way_of(editable, send, line)
         };
         let of_relay = editable.lines_run_by(relay.trigger);
         if of_relay.iter().any(|line| line.line == send.line) {
@@ -127,13 +122,13 @@ fn stored_in_transaction<'d>(editable: &'d Editable<'d>, requests: &[&'d Block<'
     let text_with = |outbox: Option<&Outbox<'d>>| {
         let name = outbox.map_or_else(
             || editable.free_table(places[0].body, database, "outbox"),
-            |own| own.name.to_owned(),
+            |outbox| outbox.table.name(),
         );
         let rows = Rows::of(editable, (&name, outbox), requests)?;
         let mut splices = placing::with_inserts(editable, &places, &rows)?;
         splices.extend(match outbox {
             Some(outbox) => joining::extended(editable, &bodies, outbox, &rows)?,
-            None => new::outbox_and_relay(editable, (service, database), &rows)?,
+            None => new::outbox_and_relay(editable, (service, database), &rows),
         });
         // The condition of a promise may use a field that these requests lack.
         let waiting = waiting::new_lines(editable, database, &rows);
@@ -144,6 +139,6 @@ fn stored_in_transaction<'d>(editable: &'d Editable<'d>, requests: &[&'d Block<'
             .find(|text| is_valid(text))
     };
     let mut present = outboxes(editable);
-    present.retain(|outbox| outbox.database.line == database.line);
+    present.retain(|outbox| outbox.table.database.line == database.line);
     present.iter().map(Some).chain([None]).find_map(text_with)
 }

@@ -1,13 +1,12 @@
 //! Relations that each trigger's block reads and writes, as the program's code says it.
 
 use crate::base::sorting::Inserting;
-use crate::model::program::{Destination, Exhausted, Instruction, Program, Relation, Request, TriggerKind};
-use crate::model::sql::Statement;
+use crate::model::program::design::{BlockFacts, Design};
+use crate::model::program::{Exhausted, Relation, Request, TriggerKind};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The code of one trigger.
-#[derive(Default)]
 struct ProgramBlock {
     /// Only a request from outside starts it, and that request is not repeated.
     is_request: bool,
@@ -32,12 +31,11 @@ pub(super) struct Blocks {
 }
 
 impl Blocks {
-    pub fn of(program: &Program) -> Blocks {
+    pub fn of(design: &Design<'_>) -> Blocks {
+        let program = &design.scenario.program;
         let mut blocks: BTreeMap<(u16, u16), ProgramBlock> = BTreeMap::new();
-        for (number, service) in (0..).zip(&program.services) {
-            for (index, (trigger, code)) in (0..).zip(service.blocks()) {
-                blocks.insert((number, index), ProgramBlock::of(program, trigger, code));
-            }
+        for facts in &design.blocks {
+            blocks.insert((facts.block.service, facts.block.trigger), ProgramBlock::of(facts));
         }
         // Handlers can call handlers: each round adds one level.
         for _ in 0..blocks.len().min(8) {
@@ -126,69 +124,25 @@ impl Blocks {
 }
 
 impl ProgramBlock {
-    fn of(program: &Program, trigger: &TriggerKind, code: &[Instruction]) -> ProgramBlock {
+    fn of(facts: &BlockFacts<'_>) -> ProgramBlock {
         let mut block = ProgramBlock {
-            is_request: matches!(trigger, TriggerKind::At { .. } | TriggerKind::Handle { .. }),
-            ..ProgramBlock::default()
+            is_request: facts.is_input() || facts.is_handler(),
+            reads: facts.sources().inserted(),
+            writes: facts.targets().inserted(),
+            calls: Vec::new(),
         };
-        match *trigger {
-            TriggerKind::Receive { queue, .. } => {
-                block.reads.insert(Relation::Queue(queue));
-                if let Some(Exhausted::Dead(dead)) = program.queues.get(usize::from(queue)).map(|queue| queue.exhausted)
-                {
-                    block.writes.insert(Relation::Queue(dead));
-                }
-            }
-            TriggerKind::Follow { database, table, .. } => {
-                block.reads.insert(Relation::Table { database, table });
-            }
-            _ => {}
+        if let TriggerKind::Receive { queue, .. } = *facts.kind
+            && let Exhausted::Dead(dead) = facts.scenario.program.queues[usize::from(queue)].exhausted
+        {
+            block.writes.insert(Relation::Queue(dead));
         }
-        for instruction in code {
-            if let Instruction::Step { request, .. } = instruction {
-                block.add(program, request);
+        for step in &facts.steps {
+            match *step.request {
+                Request::Redrive { to, .. } => block.writes.extend([Relation::Queue(to)]),
+                Request::CallService { service, trigger, .. } => block.calls.push((service, trigger)),
+                _ => {}
             }
         }
         block
-    }
-
-    fn add(&mut self, program: &Program, request: &Request) {
-        match request {
-            Request::Sql {
-                database, statement, ..
-            } => {
-                let table = |table| Relation::Table {
-                    database: *database,
-                    table,
-                };
-                match statement {
-                    Statement::Select(select) => select.first_table().is_some_and(|own| self.reads.insert(table(own))),
-                    Statement::Insert(insert) => self.writes.insert(table(insert.table)),
-                    Statement::Update(update) => {
-                        // `update … returning` takes rows to work on.
-                        if update.returning.is_some() {
-                            self.reads.insert(table(update.table));
-                        }
-                        self.writes.insert(table(update.table))
-                    }
-                    _ => false,
-                };
-            }
-            Request::Publish { destination, .. } => match destination {
-                Destination::Queue(queue) => self.writes.extend([Relation::Queue(*queue)]),
-                Destination::Topic(topic) => {
-                    let queues = program.topics.get(usize::from(*topic)).map(|topic| &topic.queues);
-                    self.writes
-                        .extend(queues.into_iter().flatten().map(|queue| Relation::Queue(*queue)));
-                }
-            },
-            Request::Redrive { from, to } => {
-                self.reads.insert(Relation::Queue(*from));
-                self.writes.insert(Relation::Queue(*to));
-            }
-            Request::CallOutside { outside, .. } => self.writes.extend([Relation::Outside(*outside)]),
-            Request::CallService { service, trigger, .. } => self.calls.push((*service, *trigger)),
-            _ => {}
-        }
     }
 }

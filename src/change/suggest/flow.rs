@@ -9,6 +9,7 @@ use crate::base::sorting::{Inserting, SharedSort};
 use crate::base::value::{Name, Value};
 use crate::engine::simulation::World;
 use crate::model::expression::{Expr, Operator};
+use crate::model::program::design::Design;
 use crate::model::program::value_flow::Assignments;
 use crate::model::program::{OWN, Relation, Scenario};
 use std::cell::RefCell;
@@ -38,7 +39,7 @@ impl Flow {
             dead_letter_queues: dead_letter_queues.map(Relation::Queue).inserted(),
             relations: relations.filter(|(_, observed)| !observed.rows.is_empty()).inserted(),
             causes: RefCell::default(),
-            blocks: Blocks::of(program),
+            blocks: Blocks::of(&Design::of(scenario)),
             assignments,
         }
     }

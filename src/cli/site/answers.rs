@@ -5,12 +5,12 @@ use crate::catalog::scenarios::{self, Preset};
 use crate::engine::simulation::EVENTS_MAX;
 use crate::export::link::{self, SharedScenario, SharedView, page_address};
 use crate::export::share::Answer;
-use crate::model::program::Design;
+use crate::model::program::Fingerprint;
 
 pub struct PresetAnswer {
     pub preset: &'static Preset,
     pub answer: Answer,
-    design: Design,
+    design: Fingerprint,
 }
 
 pub struct PresetAnswers(Vec<PresetAnswer>);
@@ -20,7 +20,7 @@ impl PresetAnswer {
         let scenario = crate::language::parse(preset.text).ok()?;
         Some(PresetAnswer {
             preset,
-            design: Design::of(&scenario),
+            design: Fingerprint::of(&scenario),
             answer: Answer::of_preset(preset, scenario, EVENTS_MAX),
         })
     }

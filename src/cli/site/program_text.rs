@@ -40,12 +40,12 @@ mod tests {
     use super::*;
     use crate::catalog::scenarios;
     use crate::language;
-    use crate::model::program::Design;
+    use crate::model::program::Fingerprint;
 
     #[test]
     fn the_program_shown_is_the_program_run() {
         for preset in scenarios::all() {
-            let design = |text: &str| Design::of(&language::parse(text).expect(preset.id));
+            let design = |text: &str| Fingerprint::of(&language::parse(text).expect(preset.id));
             assert!(design(preset.text) == design(&shown(preset.text)), "{}", preset.id);
         }
     }

@@ -4,7 +4,7 @@
 //!
 //! | card | lines |
 //! |---|---|
-//! | a database, or a service without one | the services that take work, each with its inputs if it has several, the tables, then the relays |
+//! | a database, or a service without one | the services that take work, each with its inputs if it has several, the tables, then the workers |
 //! | a topic | its name, then its queues |
 //! | any other queue | the queue, then its consumer groups if it has several |
 //! | an outside party | the party |
@@ -21,10 +21,10 @@ mod order;
 
 use super::wires::{Wire, WireTarget};
 use crate::base::sorting::SharedSort;
+use crate::model::program::design::Design;
 use crate::model::program::inputs::ServiceInput;
-use crate::model::program::{Party, Program, Relation, TriggerKind};
+use crate::model::program::{Party, Program, Relation};
 use order::FlowOrder;
-use std::rc::Rc;
 
 pub(super) use arrows::{Arrow, ArrowKind};
 pub(super) use lines::{Card, CardLine, InputLine, LineId, find, of_input};
@@ -42,8 +42,9 @@ pub(super) struct CardFlow {
 }
 
 impl CardFlow {
-    pub fn of(program: &Rc<Program>, wires: &[Wire]) -> CardFlow {
-        let mut cards = service_cards(program, wires);
+    pub fn of(design: &Design<'_>, wires: &[Wire]) -> CardFlow {
+        let program = &design.scenario.program;
+        let mut cards = service_cards(design);
         add_lone_databases(program, &mut cards);
         for outside in 0..program.outsides.len() as u16 {
             cards.push(Card {
@@ -53,7 +54,7 @@ impl CardFlow {
         }
         add_queues(program, &mut cards);
 
-        let between_services = arrows::all(program, wires, &cards);
+        let between_services = arrows::all(design, wires, &cards);
         let order = FlowOrder::new(program, &cards, &between_services);
         let places = order.columns();
         let is_answer = |arrow: &Arrow| {
@@ -75,7 +76,7 @@ impl CardFlow {
 
         let with_inputs =
             Vec::from_iter((0..cards.len()).map(|card| with_input_lines(program, &cards, card, &answered)));
-        let mut arrows = arrows::all(program, wires, &with_inputs);
+        let mut arrows = arrows::all(design, wires, &with_inputs);
         for arrow in arrows.iter_mut().filter(|arrow| is_answer(arrow)) {
             arrow.kind = ArrowKind::Answer;
         }
@@ -127,8 +128,9 @@ impl CardFlow {
     }
 }
 
-/// A service stands in the card of its first database.
-fn service_cards(program: &Program, wires: &[Wire]) -> Vec<Card> {
+/// A service stands in the card of its first database. A worker stands below the tables.
+fn service_cards(design: &Design<'_>) -> Vec<Card> {
+    let program = &design.scenario.program;
     let owner_of = |service: u16| match program.services[usize::from(service)].databases.first() {
         Some(database) => Party::Database(*database),
         None => Party::Service(service),
@@ -139,17 +141,17 @@ fn service_cards(program: &Program, wires: &[Wire]) -> Vec<Card> {
         if cards.iter().any(|card| card.owner == owner) {
             continue;
         }
-        let (mut lines, mut relays) = (Vec::new(), Vec::new());
+        let (mut lines, mut workers) = (Vec::new(), Vec::new());
         for service in services.clone().filter(|service| owner_of(*service) == owner) {
-            match is_relay(program, wires, service) {
-                true => relays.push(CardLine::Service(service)),
+            match design.is_worker(service) {
+                true => workers.push(CardLine::Service(service)),
                 false => lines.push(CardLine::Service(service)),
             }
         }
         if let Party::Database(database) = owner {
             lines.extend(tables(program, database));
         }
-        lines.append(&mut relays);
+        lines.append(&mut workers);
         cards.push(Card { owner, lines });
     }
     cards
@@ -177,23 +179,6 @@ fn with_input_lines(program: &Program, cards: &[Card], card: usize, answered: &[
         owner: cards[card].owner,
         lines,
     }
-}
-
-/// True for a service that gets its work from a table of its card, and from no caller or queue.
-fn is_relay(program: &Program, wires: &[Wire], number: u16) -> bool {
-    let service = &program.services[usize::from(number)];
-    let takes_work = service.triggers.iter().any(|trigger| {
-        matches!(
-            trigger.kind,
-            TriggerKind::At { .. } | TriggerKind::Handle { .. } | TriggerKind::Receive { .. }
-        )
-    });
-    let mut sources = wires.iter().filter(|wire| wire.service == number && wire.is_inward);
-    let reads_its_card = sources.any(|wire| match wire.target {
-        WireTarget::Relation(Relation::Table { database, .. }) => service.databases.first() == Some(&database),
-        _ => false,
-    });
-    reads_its_card && !takes_work
 }
 
 fn tables(program: &Program, database: u16) -> impl Iterator<Item = CardLine> {

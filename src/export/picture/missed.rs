@@ -1,7 +1,7 @@
 //! Finds the wire at which the way of an item to its missing effect breaks off. The services behind it never got the item.
 
 use super::PicturedRun;
-use super::wires::{Wire, WireTarget, source, targets};
+use super::wires::{Wire, WireTarget, targets};
 use super::wiring::Wiring;
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::Inserting;
@@ -9,8 +9,8 @@ use crate::base::texts;
 use crate::engine::simulation::trace::EventKind;
 use crate::judge::journey::{Hop, HopKind, ItemId};
 use crate::judge::story::{Breach, BreachKind};
-use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Program, Relation};
+use crate::model::program::Relation;
+use crate::model::program::design::{BlockFacts, Design};
 use std::collections::BTreeSet;
 
 /// Returns the index of one wire for each missing effect.
@@ -146,7 +146,7 @@ fn stores(run: &PicturedRun<'_>, hop: &Hop) -> bool {
 }
 
 fn wires_towards(run: &PicturedRun<'_>, wiring: &Wiring, effect: WireTarget) -> BTreeSet<usize> {
-    let program = &run.trace.program;
+    let (program, design) = (&run.trace.program, Design::of(run.scenario));
     let (mut found, mut open) = (BTreeSet::new(), vec![effect]);
     while let Some(target) = open.pop() {
         if let WireTarget::Relation(Relation::Queue(queue)) = target {
@@ -156,7 +156,7 @@ fn wires_towards(run: &PicturedRun<'_>, wiring: &Wiring, effect: WireTarget) -> 
         for (index, wire) in wiring.wires.iter().enumerate() {
             let writes = wire.is_outward && wire.label != texts::wire_select(run.language);
             if wire.target == target && writes && found.insert(index) {
-                open.extend(sources_of_wire(program, wire));
+                open.extend(sources_of_wire(&design, wire));
                 open.push(WireTarget::Service(wire.service));
             }
         }
@@ -165,15 +165,17 @@ fn wires_towards(run: &PicturedRun<'_>, wiring: &Wiring, effect: WireTarget) -> 
 }
 
 /// The places from which the triggers that use a wire get their work. All triggers of a service share its memory.
-fn sources_of_wire(program: &Program, wire: &Wire) -> Vec<WireTarget> {
-    let uses_wire = |block: &TriggerBlock| {
-        let mut steps = block.steps(program);
-        !block.service(program).memory.is_empty()
-            || steps.any(|(.., request)| targets(program, request).contains(&wire.target))
+fn sources_of_wire(design: &Design<'_>, wire: &Wire) -> Vec<WireTarget> {
+    let program = &design.scenario.program;
+    let uses_wire = |block: &&BlockFacts<'_>| {
+        let mut steps = block.steps.iter();
+        !block.service.memory.is_empty() || steps.any(|step| targets(program, step.request).contains(&wire.target))
     };
-    let blocks = TriggerBlock::all(program).filter(|block| block.service == wire.service);
-    let sources = blocks.filter(uses_wire).filter_map(|block| source(program, block));
-    sources.map(WireTarget::Relation).collect()
+    let blocks = design.blocks_of(wire.service).filter(uses_wire);
+    blocks
+        .filter_map(BlockFacts::source)
+        .map(WireTarget::Relation)
+        .collect()
 }
 
 /// The places from which a service gets its work.

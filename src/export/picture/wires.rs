@@ -1,8 +1,8 @@
 //! The wires of a program: where each service gets its work, and where its requests go.
 
 use crate::base::texts::{self, Language};
-use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Instruction, Program, Relation, Request, Service, TriggerKind};
+use crate::model::program::design::Design;
+use crate::model::program::{Program, Relation, Request, Service, TriggerKind};
 use crate::model::sql::Statement;
 
 /// The far end of a service's wire.
@@ -24,10 +24,10 @@ pub(super) struct Wire {
     pub label: &'static str,
 }
 
-pub(super) fn wires(program: &Program, language: Language) -> Vec<Wire> {
+pub(super) fn wires(design: &Design<'_>, language: Language) -> Vec<Wire> {
     let mut wires = Vec::new();
-    for (number, service) in (0..).zip(&program.services) {
-        add_wires(program, (number, service), language, &mut wires);
+    for (number, service) in (0..).zip(&design.scenario.program.services) {
+        add_wires(design, (number, service), language, &mut wires);
     }
     wires
 }
@@ -38,7 +38,8 @@ pub(super) fn is_start(service: &Service) -> bool {
     triggers.any(|trigger| matches!(trigger.kind, TriggerKind::At { .. }))
 }
 
-fn add_wires(program: &Program, (number, service): (u16, &Service), language: Language, wires: &mut Vec<Wire>) {
+fn add_wires(design: &Design<'_>, (number, service): (u16, &Service), language: Language, wires: &mut Vec<Wire>) {
+    let program = &design.scenario.program;
     let mut add = |target: WireTarget, is_inward: bool, is_new_work: bool, label: &'static str| {
         match wires
             .iter_mut()
@@ -56,9 +57,9 @@ fn add_wires(program: &Program, (number, service): (u16, &Service), language: La
             }),
         }
     };
-    for block in TriggerBlock::all(program).filter(|block| block.service == number) {
-        let label = match block.kind(program) {
-            TriggerKind::Receive { .. } => match program.settings.intake(number, block.trigger) {
+    for facts in design.blocks_of(number) {
+        let label = match facts.kind {
+            TriggerKind::Receive { .. } => match program.settings.intake(number, facts.block.trigger) {
                 intake if intake.batch.is_some() => texts::wire_batch(language),
                 intake if intake.handlers > 1 => texts::wire_parallel(language),
                 _ => texts::wire_deliver(language),
@@ -66,7 +67,7 @@ fn add_wires(program: &Program, (number, service): (u16, &Service), language: La
             TriggerKind::Follow { .. } => texts::wire_follow(language),
             _ => texts::wire_poll(language),
         };
-        if let Some(source) = source(program, block) {
+        if let Some(source) = facts.source() {
             add(WireTarget::Relation(source), true, false, label);
         }
     }
@@ -86,34 +87,6 @@ fn add_wires(program: &Program, (number, service): (u16, &Service), language: La
             .filter(|target| *target != WireTarget::Service(number));
         own.for_each(|target| add(target, false, is_new_work, label));
     }
-}
-
-/// The queue or table from which a trigger gets its work.
-pub(super) fn source(program: &Program, block: TriggerBlock) -> Option<Relation> {
-    match *block.kind(program) {
-        TriggerKind::Receive { queue, .. } => Some(Relation::Queue(queue)),
-        TriggerKind::Every(_) => polled(&block.service(program).code[block.range(program).start as usize..]),
-        _ => block.followed_table(program),
-    }
-}
-
-/// Returns the table that the first statement of a pass reads.
-fn polled(code: &[Instruction]) -> Option<Relation> {
-    code.iter()
-        .take_while(|instruction| **instruction != Instruction::Done)
-        .find_map(|instruction| match instruction {
-            Instruction::Step {
-                request: Request::Sql {
-                    database, statement, ..
-                },
-                into: Some(_),
-                ..
-            } => Some(Relation::Table {
-                database: *database,
-                table: *statement.tables_read().first()?,
-            }),
-            _ => None,
-        })
 }
 
 /// Returns the relations or the service that a request goes to, written tables first.

@@ -5,10 +5,10 @@ use super::columns::Columns;
 use super::wires::{self, Wire, WireTarget};
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
+use crate::model::program::design::Design;
 use crate::model::program::product::{self, Product};
-use crate::model::program::{InstanceId, Party, Program, Relation};
+use crate::model::program::{InstanceId, Party, Program, Relation, Scenario};
 use std::ops::Range;
-use std::rc::Rc;
 
 /// Instances of a service that get a box each.
 const BOXES_MAX: usize = 2;
@@ -64,19 +64,23 @@ pub struct Wiring {
     pub(super) wires: Vec<Wire>,
     /// The same program as cards.
     pub(super) flow: CardFlow,
+    pub(super) inboxes_and_outboxes: Vec<Relation>,
     pub(super) is_excerpt: bool,
 }
 
 impl Wiring {
-    pub fn of(program: &Rc<Program>, language: Language) -> Wiring {
-        let wires = wires::wires(program, language);
+    pub fn of(scenario: &Scenario, language: Language) -> Wiring {
+        let (program, design) = (&scenario.program, Design::of(scenario));
+        let wires = wires::wires(&design, language);
+        let is_pattern = |table: &Relation| design.is_inbox(*table) || design.is_outbox(*table);
         let columns = columns(program, &wires).into_iter();
         let nodes = columns
             .map(|(party, column)| node(program, party, column, language))
             .collect();
         Wiring {
             nodes,
-            flow: CardFlow::of(program, &wires),
+            flow: CardFlow::of(&design, &wires),
+            inboxes_and_outboxes: program.relations().filter(is_pattern).collect(),
             wires,
             is_excerpt: false,
         }

@@ -3,18 +3,14 @@
 use super::arrivals::name_subjects;
 use super::counts::{PromiseCount, counts};
 use super::outdated::{OutdatedRow, outdated_rows};
-use super::queries::tables_of;
 use super::strikes::OtherRuns;
 use super::undisturbed::{changes, unchecked};
 use super::{CheckContext, Note};
 use crate::base::sorting::Inserting;
 use crate::engine::simulation::World;
-use crate::model::expression::ErrorClass;
-use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{
-    Exhausted, Handler, Instruction, Pc, Program, PromiseScope, Relation, Request, Scenario, TriggerKind,
-};
-use crate::model::sql::Statement;
+use crate::model::program::design::Design;
+use crate::model::program::{Exhausted, PromiseScope, Relation, Scenario, tables_of};
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 fn is_outside(relation: &Relation) -> bool {
@@ -38,12 +34,13 @@ pub(super) fn gaps(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<
         true => runs.undisturbed(scenario).changes.get(party).copied().unwrap_or(0),
         false => changes(world, *party),
     };
+    let design = LazyCell::new(|| Design::of(scenario));
     let mut notes = Vec::new();
     for relation in scenario.program.relations() {
         let calls = changes(world, relation);
         if !mentioned.contains(&relation) {
             // Also count the calls without faults: a fault may have prevented the only call.
-            if (calls > 0 || usual(&relation) > 0) && !is_inbox(&scenario.program, relation, &limited) {
+            if (calls > 0 || usual(&relation) > 0) && !guards_promised_effects(&design, relation, &limited) {
                 notes.push(Note::Unmentioned(relation));
             }
         } else if is_outside(&relation)
@@ -78,37 +75,10 @@ pub(super) fn gaps(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<
     notes
 }
 
-/// True for a table that only guards promised effects: each block that inserts into it handles a message or call, asks whether the
-/// row is there already, and makes such an effect.
-fn is_inbox(program: &Program, table: Relation, promised: &BTreeSet<Relation>) -> bool {
-    let inserts = |request: &Request| {
-        let is_insert =
-            matches!(request, Request::Sql { statement, .. } if matches!(statement.main(), Statement::Insert(_)));
-        is_insert && program.written_by(request).contains(&table)
-    };
-    let guards = |block: TriggerBlock, pc: Pc| {
-        let service = block.service(program);
-        let catches = |handler: &Handler| {
-            (handler.from..handler.to).contains(&pc) && handler.classes.contains(&ErrorClass::Duplicate)
-        };
-        let is_asked = matches!(&service.code[pc as usize], Instruction::Step { into: Some(_), request: Request::Sql { statement, .. }, .. }
-            if matches!(statement.main(), Statement::Insert(insert) if insert.on_conflict.is_some()));
-        let has_effect = |request| {
-            program
-                .written_by(request)
-                .iter()
-                .any(|relation| promised.contains(relation))
-        };
-        matches!(
-            block.kind(program),
-            TriggerKind::Receive { .. } | TriggerKind::Handle { .. } | TriggerKind::Follow { .. }
-        ) && (is_asked || service.handlers.iter().any(catches) || block.inputs(program).contains(&table))
-            && block.steps(program).any(|(.., request)| has_effect(request))
-    };
-    let steps = TriggerBlock::all(program)
-        .flat_map(|block| block.steps(program).map(move |(pc, _, request)| (block, pc, request)));
-    let mut writers = steps.filter(|(.., request)| inserts(request)).peekable();
-    writers.peek().is_some() && writers.all(|(block, pc, _)| guards(block, pc))
+/// True for an inbox whose handlers all make a promised effect. It needs no promise of its own.
+fn guards_promised_effects(design: &Design<'_>, table: Relation, promised: &BTreeSet<Relation>) -> bool {
+    let mut handlers = design.blocks.iter().filter(|block| block.inserts_into(table));
+    design.is_inbox(table) && handlers.all(|block| block.targets().any(|target| promised.contains(&target)))
 }
 
 /// Returns a note for each promise that holds only through an earlier version of a row.

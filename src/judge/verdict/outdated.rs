@@ -13,10 +13,11 @@ use super::each::effects_of_causes;
 use super::excuses::Excuses;
 use super::items::{contains, items_ever, merge_equal};
 use super::join::flatten;
-use super::queries::tables_of;
 use super::{CheckContext, Subject};
 use crate::base::value::Name;
 use crate::model::expression::{Expr, Operator, is_true};
+use crate::model::program::design::Design;
+use crate::model::program::tables_of;
 use crate::model::program::{CAUSE, EFFECT, EffectCount, OWN, Program, Promise, PromiseKind, Relation, RowSet};
 use crate::model::sql::Select;
 use versioned_set::VersionedSet;
@@ -64,7 +65,7 @@ pub(crate) fn outdated_rows(context: &CheckContext<'_>) -> Vec<OutdatedRow> {
         let work = row
             .changed
             .is_empty()
-            .then(|| work_list(&context.scenario.program, row.subject.relation))
+            .then(|| work_list(&Design::of(context.scenario), row.subject.relation))
             .flatten();
         row.may_be_meant |= work == Some(WorkList::SentAtOnce);
         let mut others = context.scenario.promises.iter();

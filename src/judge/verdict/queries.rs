@@ -3,8 +3,6 @@
 use super::Evidence;
 use crate::base::value::Value;
 use crate::model::expression::{Failure, Query, several_rows};
-use crate::model::program::Relation;
-use crate::model::sql::Select;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -53,17 +51,4 @@ pub(super) fn rows_of(evidence: &dyn Evidence, query: &Query, parameters: &[Valu
         true => Err(several_rows()),
         false => Ok(Rc::new(rows.into_iter().map(Value::Row).collect())),
     }
-}
-
-/// Returns the tables that a select reads, also in its sub-selects.
-pub(super) fn tables_of(database: u16, select: &Select) -> Vec<Relation> {
-    let outer = select.tables().into_iter();
-    let inner = select
-        .selects()
-        .into_iter()
-        .flat_map(|inner| tables_of(database, inner));
-    outer
-        .map(|table| Relation::Table { database, table })
-        .chain(inner)
-        .collect()
 }

@@ -1,6 +1,7 @@
 //! The tokens of an outline, and questions about a sequence of them.
 
 use crate::base::value::Millis;
+use crate::language::keywords::is_reserved;
 use crate::language::lexer::{Token, TokenKind};
 use std::ops::Range;
 
@@ -47,9 +48,14 @@ impl<'t> Word<'t> {
         }
     }
 
-    /// True for this word or sign, ignoring case.
+    /// True for this word or sign, ignoring case and needless quotes. `"order"` is not the keyword.
     pub fn is(&self, text: &str) -> bool {
-        self.text.eq_ignore_ascii_case(text)
+        without_needless_quotes(self.text).eq_ignore_ascii_case(without_needless_quotes(text))
+    }
+
+    /// The table or column that it stands for.
+    pub fn name(&self) -> &'t str {
+        self.text.trim_matches('"')
     }
 
     /// Its bytes in the text.
@@ -59,6 +65,13 @@ impl<'t> Word<'t> {
 
     pub(super) fn nesting(&self) -> i32 {
         i32::from(self.is("(")) - i32::from(self.is(")"))
+    }
+}
+
+fn without_needless_quotes(word: &str) -> &str {
+    match word.strip_circumfix('"', '"') {
+        Some(name) if !is_reserved(name) => name,
+        _ => word,
     }
 }
 

@@ -1,58 +1,110 @@
-//! Designs: a program with its promises. The same design with other faults, titles or sentences counts as a story of it.
+//! The one reading of a design: its handlers, their steps and transactions, and the roles of its parts.
+//!
+//! Picture, verdict, offers, switches and review all ask the [`Design`]. It is computed from the compiled program and the promises, by
+//! structure and by the flow of values. So neither a name nor a spelling changes an answer.
+//!
+//! | role | is |
+//! |---|---|
+//! | counted | a table whose rows a promise counts. It has business data, and is no inbox or outbox |
+//! | inbox | a table in which each handler that writes it learns whether it has seen its message before |
+//! | relay | a block that reads the rows of a table, and sends their fields |
+//! | outbox | a table that a relay empties on its own, where that relay writes no counted table |
+//! | worker | a service that gets all its work from tables |
+//! | only written | a table whose rows decide nothing, such as an audit log |
 
-use super::{Instruction, Program, PromiseKind, RowSet, Scenario};
-use crate::model::sql::TableSchema;
+mod block;
+mod inbox;
+mod jobs;
+mod relay;
+mod step;
+mod usage;
+mod variables;
 
-/// Identity of a design: its program without line numbers, and its promises.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Design {
-    program: Program,
-    promises: Vec<(PromiseKind, Vec<RowSet>)>,
+pub(crate) use block::BlockFacts;
+pub(crate) use step::{StepFacts, WriteKind, operands};
+
+use super::routes::TriggerBlock;
+use super::{Relation, Scenario, TriggerKind};
+
+pub struct Design<'p> {
+    pub scenario: &'p Scenario,
+    /// In the order of the text. A method, which is a handler that no `call` names, is only a part of the blocks that run it.
+    pub(crate) blocks: Vec<BlockFacts<'p>>,
 }
 
-impl Design {
-    pub fn of(scenario: &Scenario) -> Design {
-        let mut program = Program::clone(&scenario.program);
-        for service in &mut program.services {
-            service.line = 0;
-            service.triggers.iter_mut().for_each(|trigger| trigger.line = 0);
-            service.code.iter_mut().filter_map(line_of).for_each(|line| *line = 0);
+impl<'p> Design<'p> {
+    pub fn of(scenario: &'p Scenario) -> Design<'p> {
+        let program = &*scenario.program;
+        let mut blocks = Vec::new();
+        for block in TriggerBlock::all(program) {
+            let is_handler = matches!(block.kind(program), TriggerKind::Handle { .. });
+            if !is_handler || !usage::callers(program, block).is_empty() {
+                blocks.push(BlockFacts::of(scenario, block));
+            }
         }
-        let tables = program.databases.iter_mut().flat_map(|database| &mut database.tables);
-        let records = program.outsides.iter_mut().map(|outside| &mut outside.record);
-        tables.chain(records).for_each(TableSchema::forget_lines);
-        Design {
-            program,
-            promises: (scenario.promises.iter())
-                .map(|promise| (promise.kind.clone(), promise.unless.clone()))
-                .collect(),
+        Design { scenario, blocks }
+    }
+
+    pub(crate) fn blocks_of(&self, service: u16) -> impl Iterator<Item = &BlockFacts<'p>> {
+        self.blocks.iter().filter(move |facts| facts.block.service == service)
+    }
+
+    pub(crate) fn steps(&self) -> impl Iterator<Item = &StepFacts<'p>> {
+        self.blocks.iter().flat_map(|block| &block.steps)
+    }
+
+    pub fn is_counted(&self, table: Relation) -> bool {
+        usage::is_counted(self.scenario, table)
+    }
+
+    pub fn is_inbox(&self, table: Relation) -> bool {
+        let inserts = Vec::from_iter(self.steps().filter(|step| step.inserts_into(table)));
+        !inserts.is_empty() && inserts.iter().all(|insert| insert.inbox == Some(table))
+    }
+
+    pub fn is_outbox(&self, table: Relation) -> bool {
+        self.blocks.iter().any(|block| self.outbox_of(block) == Some(table))
+    }
+
+    /// The outbox whose relay is this block.
+    pub(crate) fn outbox_of(&self, block: &BlockFacts<'p>) -> Option<Relation> {
+        if !block.is_standing() && !matches!(block.kind, TriggerKind::At { times: 2.., .. }) {
+            return None;
         }
+        let table = block.relay()?.table;
+        let writes_business_data = block.targets().any(|target| self.is_counted(target));
+        let is_filled = self.steps().any(|step| step.inserts_into(table));
+        (is_filled && !writes_business_data && !self.is_counted(table)).then_some(table)
     }
-}
 
-impl Instruction {
-    /// Its line in the text. `None` for one that only the compiler adds.
-    pub(crate) fn line(&self) -> Option<u32> {
-        line_of(&mut self.clone()).copied()
+    /// True for a service that is nothing but the relay of an outbox.
+    pub fn is_relay(&self, service: u16) -> bool {
+        let blocks = Vec::from_iter(self.blocks_of(service));
+        !blocks.is_empty() && blocks.iter().all(|block| self.outbox_of(block).is_some())
     }
-}
 
-fn line_of(instruction: &mut Instruction) -> Option<&mut u32> {
-    match instruction {
-        Instruction::Step { line, .. }
-        | Instruction::Keep { line, .. }
-        | Instruction::Set { line, .. }
-        | Instruction::Append { line, .. }
-        | Instruction::Unless { line, .. }
-        | Instruction::ForStart { line, .. }
-        | Instruction::Fail { line }
-        | Instruction::Return { line, .. }
-        | Instruction::Exit { line, .. } => Some(line),
-        Instruction::Jump(_)
-        | Instruction::ForNext { .. }
-        | Instruction::Pause { .. }
-        | Instruction::Spawn(_)
-        | Instruction::SendBatch { .. }
-        | Instruction::Done => None,
+    pub fn is_worker(&self, service: u16) -> bool {
+        let is_asked = self.blocks_of(service).any(BlockFacts::is_asked);
+        !is_asked && self.blocks_of(service).any(|block| block.source().is_some())
+    }
+
+    /// True if a block works on the rows of this table without being called or sent a message.
+    pub(crate) fn is_handed_on(&self, table: Relation) -> bool {
+        let mut takers = self.blocks.iter().filter(|block| block.takes_over(table));
+        takers.any(|block| !block.receives() && !block.is_handler())
+    }
+
+    /// The tables that no promise names, and whose rows decide nothing in any service.
+    pub fn only_written_tables(&self) -> Vec<Relation> {
+        usage::only_written_tables(self.scenario)
+    }
+
+    /// True if it has more loops that write within one transaction than an earlier design.
+    pub(crate) fn shares_more_transactions_than(&self, earlier: &Design<'_>) -> bool {
+        self.loops_in_transactions() > earlier.loops_in_transactions()
+    }
+
+    fn loops_in_transactions(&self) -> usize {
+        self.blocks.iter().map(BlockFacts::loops_in_transaction).sum()
     }
 }

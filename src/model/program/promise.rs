@@ -164,6 +164,36 @@ impl Promise {
             PromiseScope::Query { .. } => Vec::new(),
         }
     }
+
+    /// The same, or the tables that a promise of a value selects from.
+    pub(crate) fn subjects(&self) -> Vec<Relation> {
+        match self.scope() {
+            PromiseScope::Query { database, select } => tables_of(database, select),
+            _ => self.relations(),
+        }
+    }
+
+    /// The relations of `unless`, `waiting in` and the selects in its conditions.
+    pub(crate) fn excuses(&self) -> Vec<Relation> {
+        let mut relations = Vec::from_iter(self.unless.iter().map(|set| set.relation));
+        if let PromiseKind::Each { waiting, .. } = &self.kind {
+            relations.extend(waiting.iter().map(|set| set.relation));
+        }
+        for query in self.queries() {
+            relations.extend(tables_of(query.database, &query.select));
+        }
+        relations
+    }
+}
+
+/// The tables that a select reads, at any depth.
+pub(crate) fn tables_of(database: u16, select: &Select) -> Vec<Relation> {
+    let outer = select.tables().into_iter();
+    let mut tables = Vec::from_iter(outer.map(|table| Relation::Table { database, table }));
+    for inner in select.selects() {
+        tables.extend(tables_of(database, inner));
+    }
+    tables
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

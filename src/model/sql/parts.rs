@@ -202,6 +202,16 @@ impl Statement {
         matches!(self.main(), Statement::Insert(insert) if insert.on_conflict.is_some())
     }
 
+    /// True if it updates or deletes rows with `returning`.
+    pub(crate) fn returns_changed_rows(&self) -> bool {
+        self.steps().into_iter().any(|step| match step {
+            Statement::Update(Update { returning, .. }) | Statement::Delete(Delete { returning, .. }) => {
+                returning.is_some()
+            }
+            _ => false,
+        })
+    }
+
     /// The tables whose rows it selects, updates or deletes, also in sub-selects; each once.
     pub fn tables_read(&self) -> Vec<u16> {
         let mut found = Vec::new();

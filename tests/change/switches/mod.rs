@@ -10,7 +10,7 @@ use crashpoint::catalog::scenarios;
 use crashpoint::change::edits::switches::{Switch, find, switches};
 use crashpoint::engine::simulation;
 use crashpoint::judge::verdict;
-use crashpoint::model::program::Design;
+use crashpoint::model::program::Fingerprint;
 
 fn preset(id: &str) -> &'static str {
     scenarios::find(id).expect("a preset").text
@@ -32,8 +32,8 @@ fn set(text: &str, settings: &str) -> String {
     })
 }
 
-fn design(text: &str) -> Design {
-    Design::of(&read(text))
+fn design(text: &str) -> Fingerprint {
+    Fingerprint::of(&read(text))
 }
 
 /// The verdict of a text with its own faults.

@@ -10,7 +10,7 @@ use crashpoint::judge::story::Decisive;
 const WIDTHS: [i32; 3] = [1248, 366, 800];
 
 fn spoken(run: &Run, moment: Moment) -> Vec<String> {
-    let wiring = Wiring::of(&run.scenario.program, Language::En);
+    let wiring = Wiring::of(&run.scenario, Language::En);
     picture::spoken(
         &wiring,
         &Scene::of(&run.pictured(Language::En), &wiring, moment),
@@ -26,7 +26,7 @@ fn assert_says(run: &Run, moment: Moment, lines: &[&str]) {
 }
 
 fn layout(run: &Run, language: Language, width: i32) -> (Wiring, Layout) {
-    let wiring = Wiring::of(&run.scenario.program, language);
+    let wiring = Wiring::of(&run.scenario, language);
     let layout = Layout::of(&wiring, &Room::of(&run.pictured(language), &wiring), width);
     (wiring, layout)
 }

@@ -10,7 +10,6 @@ use super::places::Anchor;
 use super::refusal::Refusal;
 use super::statuses::Statuses;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::is_promised;
 use crate::change::edits::reading::statuses::quoted;
 use crate::change::edits::writing::declaring::MESSAGE;
 use crate::language::edit::insert_promise;
@@ -29,7 +28,7 @@ pub(super) struct ItemRow {
 impl ItemRow {
     /// `None` for a table that is no work for an item, such as an outbox.
     pub fn in_table(editable: &Editable<'_>, table: Relation) -> Option<ItemRow> {
-        let is_work = is_promised(editable.scenario, editable.scenario.program.short_relation_name(table));
+        let is_work = editable.design.is_counted(table);
         let mut items = Item::all(editable)
             .into_iter()
             .filter(|item| is_work || item.relation == table);

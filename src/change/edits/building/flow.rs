@@ -1,9 +1,9 @@
 //! The way of the work from one trigger to the next. A request in an outbox counts for the trigger that stores it.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::reading::outbox::{Outbox, outboxes};
 use crate::language::outline::Block;
+use crate::model::program::design::{BlockFacts, StepFacts};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Relation, Request, TriggerKind};
 
@@ -28,7 +28,11 @@ impl<'d> Flow<'d> {
             let relayed = relayed.flat_map(|send| editable.steps_at(send));
             (block, block.steps.iter().chain(relayed).collect())
         };
-        let blocks = editable.facts.iter().filter(|block| !relays.contains(&block.line()));
+        let blocks = editable
+            .design
+            .blocks
+            .iter()
+            .filter(|block| !relays.contains(&block.line()));
         Flow {
             editable,
             triggers: blocks.map(with_steps).collect(),
@@ -50,7 +54,8 @@ impl<'d> Flow<'d> {
     pub fn receivers(&self, queue: u16) -> Vec<TriggerBlock> {
         let receives = |facts: &&BlockFacts<'_>| matches!(facts.kind, TriggerKind::Receive { queue: other, .. } if *other == queue);
         self.editable
-            .facts
+            .design
+            .blocks
             .iter()
             .filter(receives)
             .map(|facts| facts.block)
@@ -103,6 +108,6 @@ fn sends_for<'d>(outboxes: &[Outbox<'d>], step: &StepFacts<'_>) -> Vec<&'d Block
 
 /// The line of a trigger.
 pub(super) fn line_of<'d>(editable: &'d Editable<'d>, block: TriggerBlock) -> Option<&'d Block<'d>> {
-    let facts = editable.facts.iter().find(|facts| facts.block == block)?;
+    let facts = editable.design.blocks.iter().find(|facts| facts.block == block)?;
     editable.path_to(facts.line()).get(1).copied()
 }

@@ -2,9 +2,9 @@
 
 use super::places::{Anchor, is_mark};
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{action, is_inline, leaves_pass, whole_action};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
+use crate::model::program::design::StepFacts;
 
 /// A place between the statements of a block.
 #[derive(Clone, Copy)]

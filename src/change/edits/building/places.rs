@@ -6,9 +6,9 @@ use super::item::{Item, ItemKey};
 use super::refusal::Refusal;
 use crate::base::sorting::SharedSort;
 use crate::change::edits::reading::editable::{Editable, free};
-use crate::change::edits::reading::facts::{StepFacts, is_promised};
 use crate::change::edits::reading::words::{action, id_generator, variable, whole_action};
 use crate::language::outline::{Block, Splice, Word, Words};
+use crate::model::program::design::StepFacts;
 use crate::model::program::{Relation, TriggerKind};
 
 /// Places that are proposed for one item. Each costs a run.
@@ -70,7 +70,6 @@ fn rank_of(place: &Place<'_>, writes: &[Write<'_>]) -> usize {
 
 /// Those in a transaction come first, then those that a promise counts, then the later ones. A relay's mark is no work.
 fn ranked_writes<'d>(editable: &'d Editable<'d>, triggers: &[&'d Block<'d>]) -> Vec<Write<'d>> {
-    let program = &editable.scenario.program;
     let mut ranked = Vec::new();
     for line in triggers.iter().flat_map(|trigger| editable.lines_run_by(trigger)) {
         let Some(step) = editable.steps_at(line).find(|step| step.is_usual) else {
@@ -79,7 +78,7 @@ fn ranked_writes<'d>(editable: &'d Editable<'d>, triggers: &[&'d Block<'d>]) -> 
         let Some(relation) = step.targets().first().copied() else {
             continue;
         };
-        let is_counted = is_promised(editable.scenario, program.short_relation_name(relation));
+        let is_counted = editable.design.is_counted(relation);
         let rank = (
             is_mark(editable, line),
             step.open_databases().next().is_none(),

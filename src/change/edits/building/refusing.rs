@@ -13,9 +13,9 @@ use super::refunds::{asks_for_row, providers};
 use super::refusal::Refusal;
 use super::{names, steps};
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::WriteKind;
 use crate::language::outline::Words;
 use crate::model::program::Relation;
+use crate::model::program::design::WriteKind;
 use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
 use crate::model::program::routes::TriggerBlock;
@@ -42,7 +42,7 @@ pub(super) fn refusing(editable: &Editable<'_>, block: TriggerBlock) -> Vec<Draf
 /// The item, and the service that saves it.
 fn refusable(editable: &Editable<'_>, block: TriggerBlock) -> Option<(Item, u16)> {
     let item = Item::each_of(editable, Item::all(editable).first()?.relation)?;
-    let mut blocks = editable.facts.iter();
+    let mut blocks = editable.design.blocks.iter();
     let saving = blocks.find(|facts| {
         facts
             .steps

@@ -60,7 +60,7 @@ impl Statuses {
         if program.status_column(table).is_some() {
             return Some(editable.text.to_owned());
         }
-        let (_, column) = editable.with_column(program.short_relation_name(table), "status", NEW_COLUMN)?;
+        let (_, column) = editable.with_column(editable.table(table)?, "status", NEW_COLUMN)?;
         Some(editable.spliced(vec![column]))
     }
 

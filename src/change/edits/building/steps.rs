@@ -102,12 +102,7 @@ fn table(editable: &Editable<'_>, place: &Place<'_>) -> Option<Target> {
     let first = editable.service(service)?.databases.first();
     let first = first.and_then(|database| editable.declaration(Part::Database(*database)));
     let (database, declaration) = match editable.database_at(place.anchors.first()?.line).or(first) {
-        Some(database) => {
-            let lines = editable.lines(database);
-            let in_empty = || editable.new_lines(lines.end, lines.start, &format!("  {line}"));
-            let declaration = editable.with_table(database, &line).unwrap_or_else(in_empty);
-            (database.name().to_owned(), vec![declaration])
-        }
+        Some(database) => (database.name().to_owned(), vec![editable.with_table(database, &line)]),
         None => {
             let database = names::database_of(editable, service.name());
             let declaration = new_database(editable, service, &database, &line);

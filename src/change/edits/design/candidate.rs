@@ -7,12 +7,12 @@ use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS}
 use crate::base::sorting::Inserting;
 use crate::base::value::Name;
 use crate::change::edits::read;
-use crate::change::edits::reading::facts::shares_transaction;
 use crate::change::edits::table::{EDITS, Edit, EditRole, EditTrait};
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{self, Trace, World};
 use crate::judge::verdict::{self, Verdict};
 use crate::language::outline::unshared_lines;
+use crate::model::program::design::Design;
 use crate::model::program::{FaultKind, FindingKind, Program, Scenario};
 use crate::search::{CheckLimits, CheckOptions, DesignCheck, Sampling, SmallCopy};
 use std::collections::BTreeSet;
@@ -91,7 +91,9 @@ impl Proposal {
             .count();
         // A transaction for each row comes before one for the whole loop.
         let spans_loop = EDITS[edit].has_trait(EditTrait::WidensTransaction)
-            && read(&text).is_some_and(|edited| shares_transaction(&original.run.scenario, &edited));
+            && read(&text).is_some_and(|edited| {
+                Design::of(&edited).shares_more_transactions_than(&Design::of(&original.run.scenario))
+            });
         Proposal {
             size: removed.len().max(added.len()) + edits.len() + blunt * BLUNT_SIZE + usize::from(spans_loop),
             edits,

@@ -1,14 +1,14 @@
 //! The changes outside of handlers: services that come or go, tables, queues and outside parties.
 
 use super::lines::on_one_line;
-use super::storage::is_inbox;
-use super::{Design, Instruction, PartChange};
+use super::{Instruction, PartChange, Version};
+use crate::change::edits::writing::inbox_lines::has_inbox_columns;
 use crate::language::outline::{Block, Words};
 use crate::search::Assumption;
 
 const KINDS: [&str; 4] = ["service", "database", "broker", "outside"];
 
-impl Design<'_> {
+impl Version<'_> {
     /// The columns by which an outside party drops a repeated call.
     pub(super) fn key_of(&self, name: &str) -> Option<String> {
         let mut assumptions = Assumption::all(&self.editable.scenario.program).into_iter();
@@ -23,8 +23,14 @@ impl Design<'_> {
         let has_only_patterns = block.is("database") && block.children.iter().all(|table| self.is_pattern(table));
         has_only_patterns
             || block.is("service") && self.is_relay(block)
-            || is_inbox(self.editable, block)
-            || self.outboxes.iter().any(|outbox| outbox.declaration.line == block.line)
+            || self
+                .editable
+                .tables()
+                .any(|table| table.declaration.line == block.line && has_inbox_columns(&table))
+            || self
+                .outboxes
+                .iter()
+                .any(|outbox| outbox.table.declaration.line == block.line)
     }
 
     fn has_dead_letter_queue(&self, line: &Block<'_>) -> bool {
@@ -33,7 +39,7 @@ impl Design<'_> {
     }
 }
 
-pub(super) fn changes(before: &Design<'_>, after: &Design<'_>) -> Vec<PartChange> {
+pub(super) fn changes(before: &Version<'_>, after: &Version<'_>) -> Vec<PartChange> {
     let change = |block: &Block<'_>, instructions| PartChange {
         part: block.name().to_owned(),
         handler: None,
@@ -64,8 +70,8 @@ pub(super) fn changes(before: &Design<'_>, after: &Design<'_>) -> Vec<PartChange
 
 /// The change of the first line of a declaration. The handlers that call an outside party speak of its new key.
 pub(super) fn head_change(
-    before: &Design<'_>,
-    after: &Design<'_>,
+    before: &Version<'_>,
+    after: &Version<'_>,
     old: &Block<'_>,
     new: &Block<'_>,
 ) -> Vec<Instruction> {
@@ -85,7 +91,7 @@ pub(super) fn head_change(
     }
 }
 
-fn added(after: &Design<'_>, new: &Block<'_>) -> Option<Instruction> {
+fn added(after: &Version<'_>, new: &Block<'_>) -> Option<Instruction> {
     (!after.is_pattern(new)).then(|| Instruction::Add {
         line: on_one_line(after.editable, new),
         behind: None,
@@ -93,7 +99,7 @@ fn added(after: &Design<'_>, new: &Block<'_>) -> Option<Instruction> {
 }
 
 /// Members are paired by their first two words: `table orders`, `queue placed`.
-fn member_changes(before: &Design<'_>, after: &Design<'_>, old: &Block<'_>, new: &Block<'_>) -> Vec<Instruction> {
+fn member_changes(before: &Version<'_>, after: &Version<'_>, old: &Block<'_>, new: &Block<'_>) -> Vec<Instruction> {
     let old_line = |member: &Block<'_>| on_one_line(before.editable, member);
     let new_line = |member: &Block<'_>| on_one_line(after.editable, member);
     let is_in_old = |member: &Block<'_>| old.children.iter().any(|other| old_line(other) == new_line(member));

@@ -1,17 +1,17 @@
 //! The instructions that turn one version of a handler into another.
 
 use super::lines::{Line, Request, Role, lines_of, on_one_line};
-use super::{Design, Instruction};
+use super::{Instruction, Version};
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{action, encloses};
 use crate::language::outline::{Block, unshared_lines};
 use crate::model::program::Relation;
+use crate::model::program::design::StepFacts;
 
 /// The lines that only one version has, as indices. Each is taken out when an instruction has explained it.
 struct Comparison<'c, 'd> {
-    before: &'c Design<'d>,
-    after: &'c Design<'d>,
+    before: &'c Version<'d>,
+    after: &'c Version<'d>,
     old: Vec<Line<'d>>,
     new: Vec<Line<'d>>,
     removed: Vec<usize>,
@@ -19,9 +19,9 @@ struct Comparison<'c, 'd> {
 }
 
 pub(super) fn between<'d>(
-    before: &Design<'d>,
+    before: &Version<'d>,
     old: &'d Block<'d>,
-    after: &Design<'d>,
+    after: &Version<'d>,
     new: &'d Block<'d>,
 ) -> Vec<Instruction> {
     let (old, new) = (lines_of(before, old), lines_of(after, new));

@@ -1,11 +1,13 @@
 //! The lines of a handler in a form that two designs can be compared in: without what an inbox or an outbox brings along.
 
-use super::Design;
-use crate::change::edits::reading::facts::StepFacts;
+use super::Version;
+use crate::base::value::Name;
+use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::outbox::Outbox;
 use crate::change::edits::reading::words::{action, does, encloses, is_inline, name};
-use crate::change::edits::writing::inbox_lines::INBOX_INSERT;
 use crate::language::outline::{Block, Outline, Word, Words};
+use crate::model::expression::Expr;
+use crate::model::program::design::StepFacts;
 
 pub(super) struct Line<'d> {
     pub block: &'d Block<'d>,
@@ -17,7 +19,7 @@ pub(super) struct Line<'d> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Role {
     Inbox {
-        consumer: String,
+        consumer: Option<String>,
         id: String,
     },
     /// An insert into an outbox, with one request that the relay makes for it.
@@ -60,7 +62,7 @@ impl Request {
 }
 
 /// The head of the handler comes first.
-pub(super) fn lines_of<'d>(design: &Design<'d>, handler: &'d Block<'d>) -> Vec<Line<'d>> {
+pub(super) fn lines_of<'d>(design: &Version<'d>, handler: &'d Block<'d>) -> Vec<Line<'d>> {
     let relayed = design.outbox_of_relay(handler);
     let mut lines: Vec<Line<'d>> = Vec::new();
     let mut skipped: Option<&Block<'_>> = None;
@@ -81,7 +83,7 @@ pub(super) fn lines_of<'d>(design: &Design<'d>, handler: &'d Block<'d>) -> Vec<L
 }
 
 /// The query, the branches and the requests of a relay follow from the inserts, so only its first request counts.
-fn relay_line<'d>(design: &Design<'d>, outbox: &Outbox<'d>, block: &'d Block<'d>) -> Option<Line<'d>> {
+fn relay_line<'d>(design: &Version<'d>, outbox: &Outbox<'d>, block: &'d Block<'d>) -> Option<Line<'d>> {
     let relay = outbox.relay();
     let is_route = |send: &&Block<'_>| {
         let route = relay.route(design.editable, send);
@@ -105,7 +107,7 @@ fn relay_line<'d>(design: &Design<'d>, outbox: &Outbox<'d>, block: &'d Block<'d>
 }
 
 /// A line for each request of an insert into an outbox. `None` for any other line.
-fn deferred<'d>(design: &Design<'d>, block: &'d Block<'d>) -> Option<Vec<Line<'d>>> {
+fn deferred<'d>(design: &Version<'d>, block: &'d Block<'d>) -> Option<Vec<Line<'d>>> {
     let is_its = |outbox: &&Outbox<'_>| outbox.inserts.iter().any(|insert| insert.line == block.line);
     let outbox = design.outboxes.iter().find(is_its)?;
     let mut lines = Vec::new();
@@ -115,14 +117,14 @@ fn deferred<'d>(design: &Design<'d>, block: &'d Block<'d>) -> Option<Vec<Line<'d
             lines.push(Line {
                 block,
                 role: Role::Deferred(Request::of_text(&request)?),
-                text: format!("{}: {request}", outbox.name),
+                text: format!("{}: {request}", outbox.table.schema.name),
             });
         }
     }
     Some(lines)
 }
 
-fn plain_line<'d>(design: &Design<'d>, block: &'d Block<'d>) -> Line<'d> {
+fn plain_line<'d>(design: &Version<'d>, block: &'d Block<'d>) -> Line<'d> {
     let editable = design.editable;
     let is_border = |step: &StepFacts<'_>| step.is_border() && !step.is_border_of_broker();
     let role = if does(block, &["publish", "call"]) {
@@ -139,17 +141,23 @@ fn plain_line<'d>(design: &Design<'d>, block: &'d Block<'d>) -> Line<'d> {
     }
 }
 
-fn inbox_role(outline: &Outline<'_>, block: &Block<'_>) -> Option<Role> {
-    if !outline.code(&block.words).contains(INBOX_INSERT) {
-        return None;
-    }
-    let [consumer, id] = block.words.behind("values")?.inside()?.items()[..] else {
-        return None;
-    };
+fn inbox_role(editable: &Editable<'_>, block: &Block<'_>) -> Option<Role> {
+    let entry = editable.steps_at(block).find(|step| step.is_inbox_entry())?;
+    let variables = &editable.facts_of(block)?.service.local_names;
+    let ids: Option<Vec<String>> = entry.stored_ids().into_iter().map(|id| path(id, variables)).collect();
     Some(Role::Inbox {
-        consumer: outline.code(consumer),
-        id: outline.code(id).replace("::text", "").replace(':', ""),
+        consumer: entry.stored_consumer().map(|consumer| format!("'{consumer}'")),
+        id: ids.filter(|ids| !ids.is_empty())?.join(", "),
     })
+}
+
+/// A variable or its field, as a text writes it: `m.id`.
+fn path(value: &Expr, variables: &[Name]) -> Option<String> {
+    match value {
+        Expr::Local(slot) => Some(variables[usize::from(*slot)].to_string()),
+        Expr::Field(owner, field) => Some(format!("{}.{field}", path(owner, variables)?)),
+        _ => None,
+    }
 }
 
 /// A block with the blocks within it: `if known { ack m; done }`.

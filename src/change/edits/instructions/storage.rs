@@ -1,15 +1,15 @@
 //! The outboxes and inboxes of a design, for the SQL that deploys them.
 
-use super::Design;
+use super::Version;
 use super::lines::Request;
-use crate::change::edits::reading::editable::{Editable, tables};
+use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::outbox::Outbox;
-use crate::change::edits::reading::words::{action, is_about};
-use crate::change::edits::writing::inbox_lines::INBOX_COLUMNS;
-use crate::language::outline::{Block, Outline};
+use crate::change::edits::reading::words::action;
+use crate::change::edits::writing::inbox_lines::has_inbox_columns;
+use crate::language::outline::Block;
 use crate::model::program::Scenario;
 
-/// A database with at least one outbox or inbox. Names of tables are as the text has them, perhaps in quotes.
+/// A database with at least one outbox or inbox. The name of a table has quotes if it needs them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DatabaseStorage {
     pub database: String,
@@ -30,17 +30,17 @@ pub(crate) struct OutboxTable {
 
 pub(crate) fn storage(text: &str, scenario: &Scenario) -> Vec<DatabaseStorage> {
     let editable = Editable::new(text, scenario);
-    let design = Design::new(&editable);
+    let design = Version::new(&editable);
     let of_database = |database: &Block<'_>| {
         let outboxes = design
             .outboxes
             .iter()
-            .filter(|outbox| outbox.database.line == database.line);
-        let inboxes = tables(database).filter(|(_, table)| is_inbox(&editable, table));
+            .filter(|outbox| outbox.table.database.line == database.line);
+        let inboxes = editable.tables_in(database).filter(has_inbox_columns);
         DatabaseStorage {
             database: database.name().to_owned(),
             outboxes: outboxes.map(|outbox| outbox_table(&editable, outbox)).collect(),
-            inboxes: inboxes.map(|(name, _)| name.to_owned()).collect(),
+            inboxes: inboxes.map(|table| table.name()).collect(),
         }
     };
     let all = editable.declared("database").map(of_database);
@@ -48,15 +48,15 @@ pub(crate) fn storage(text: &str, scenario: &Scenario) -> Vec<DatabaseStorage> {
         .collect()
 }
 
-pub(super) fn is_inbox(outline: &Outline<'_>, declaration: &Block<'_>) -> bool {
-    outline.code(&declaration.words).ends_with(INBOX_COLUMNS)
-}
-
 fn outbox_table(editable: &Editable<'_>, outbox: &Outbox<'_>) -> OutboxTable {
     let relay = outbox.relay();
     let target = |request: Request| {
-        let typed =
-            |(name, _): &(String, String)| (name.clone(), editable.deployed_type(&request.target, name, outbox.name));
+        let typed = |(name, _): &(String, String)| {
+            (
+                name.clone(),
+                editable.deployed_type(&request.target, name, &outbox.table.schema.name),
+            )
+        };
         (request.target.clone(), request.fields.iter().map(typed).collect())
     };
     let requests = relay
@@ -64,11 +64,9 @@ fn outbox_table(editable: &Editable<'_>, outbox: &Outbox<'_>) -> OutboxTable {
         .iter()
         .filter_map(|send| Request::of(editable, action(send)));
     let mut lines = relay.trigger.descendants().into_iter();
-    let mark = lines.find(|line| editable.writes(line) && is_about(action(line), outbox.name));
-    let mut declared = tables(outbox.database);
-    let written = declared.find(|(_, table)| table.line == outbox.declaration.line);
+    let mark = lines.find(|line| editable.changes_rows_of(line, &outbox.table.schema.name));
     OutboxTable {
-        name: written.map_or(outbox.name, |(name, _)| name).to_owned(),
+        name: outbox.table.name(),
         relay: relay.service.name().to_owned(),
         targets: requests.map(target).collect(),
         marks_first: mark.is_some_and(|mark| mark.line < relay.sends[0].line),

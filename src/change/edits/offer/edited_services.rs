@@ -1,6 +1,6 @@
 //! The services or outside parties that each edit of an offer changes. Among several, "the consumer" would leave the reader to guess.
 
-use super::service_cure::is_routing_relay;
+use super::service_cure::relay_names;
 use crate::base::texts::{self, Language};
 use crate::change::edits::design::candidate::Proposal;
 use crate::change::edits::table::EditTrait;
@@ -32,9 +32,11 @@ impl EditedServices {
             };
             let (before, after) = (declarations(texts[index], kind), declarations(texts[index + 1], kind));
             let changed = before.iter().filter(|service| !after.contains(service));
-            for (name, _) in
-                changed.filter(|(name, _)| !edit.has_trait(EditTrait::AddsRelay) || !has_routes(&after, name))
-            {
+            let relays = match edit.has_trait(EditTrait::AddsRelay) {
+                true => relay_names(texts[index + 1]),
+                false => Vec::new(),
+            };
+            for (name, _) in changed.filter(|(name, _)| relays.iter().all(|relay| **relay != **name)) {
                 let pair = (edit.name, (*name).to_owned());
                 if !pairs.contains(&pair) {
                     pairs.push(pair);
@@ -86,13 +88,6 @@ impl EditedServices {
         let pairs = self.0.iter().filter(|(name, _)| *name == edit);
         pairs.map(|(_, service)| service.as_str()).collect()
     }
-}
-
-/// A relay that takes a further request changes with the service that makes it.
-fn has_routes(services: &[(&str, &str)], name: &str) -> bool {
-    services
-        .iter()
-        .any(|(own, lines)| *own == name && is_routing_relay(lines))
 }
 
 /// The name and the lines of each declaration of one kind.

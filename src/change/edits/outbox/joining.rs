@@ -37,7 +37,7 @@ fn with_columns(
     rows: &Rows<'_>,
     gets_target: bool,
 ) -> Option<Vec<Splice>> {
-    let columns = outbox.columns();
+    let columns = outbox.table.items();
     let mut splices = Vec::new();
     for column in columns.iter().filter(|column| rows.is_left_empty(column[0].text)) {
         if column.has("primary key") {

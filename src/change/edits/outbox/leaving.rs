@@ -26,7 +26,7 @@ pub(in crate::change::edits) fn sent_directly<'d>(
     let remaining = Vec::from_iter(outbox.inserts.iter().copied().filter(|insert| !removal.is_cut(insert)));
     if remaining.is_empty() {
         cut_relays(editable, outbox, &mut removal);
-        removal.cut_table(outbox.database, outbox.name);
+        removal.cut_table(outbox.table);
     } else if let Some(routes) = outbox.routes() {
         splices.extend(without_unused(editable, outbox, (&routes, &remaining), &mut removal)?);
     }
@@ -53,7 +53,7 @@ fn requests<'d>(editable: &'d Editable<'d>, outbox: &Outbox<'d>, insert: &'d Blo
 }
 
 fn end_of_commit(editable: &Editable<'_>, outbox: &Outbox<'_>, body: &Body<'_>, insert: &Block<'_>) -> Option<usize> {
-    let borders = editable.borders(body.trigger, outbox.database);
+    let borders = editable.borders(body.trigger, outbox.table.database);
     let next = borders.into_iter().find(|border| border.line > insert.line)?;
     let commit = body
         .statements
@@ -120,7 +120,7 @@ fn without_unused<'d>(
     };
     let source = &outbox.relay().source.words;
     let selected = source.get(source.locate("select")?.end..source.locate("from")?.start)?;
-    for list in [outbox.columns(), selected.items()] {
+    for list in [outbox.table.items(), selected.items()] {
         let unused = list.windows(2).filter(|pair| is_unused(pair[1][0].text));
         splices.extend(unused.map(|pair| (pair[0].span().end..pair[1].span().end, String::new())));
     }

@@ -10,7 +10,7 @@ pub(super) fn outbox_and_relay(
     editable: &Editable<'_>,
     (service, database): (&Block<'_>, &Block<'_>),
     rows: &Rows<'_>,
-) -> Option<Vec<Splice>> {
+) -> Vec<Splice> {
     let target = rows
         .has_several_targets()
         .then_some((&*rows.target_column, "text not null"));
@@ -34,10 +34,10 @@ pub(super) fn outbox_and_relay(
         format!("      mark: update {table} set sent = true where position = :row.position"),
     ];
     let lines = editable.lines(service);
-    Some(vec![
-        editable.with_table(database, &declaration)?,
+    vec![
+        editable.with_table(database, &declaration),
         editable.new_lines(lines.end, lines.start, &relay.join("\n")),
-    ])
+    ]
 }
 
 /// A relay is named after its service, in the same style: `BillingRelay`, `seat-service-relay`. With one database, `Relay` says enough.

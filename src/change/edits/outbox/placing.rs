@@ -2,11 +2,11 @@
 
 use super::rows::Rows;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{does, ends_pass, is_inline, lines_of, located, mentions, variable};
 use crate::change::edits::writing::blocks::with_block;
 use crate::change::edits::writing::borders::flattened;
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
+use crate::model::program::design::StepFacts;
 
 /// Neighbouring requests, and the place of their inserts.
 pub(super) struct Place<'d> {

@@ -86,20 +86,19 @@ impl<'d> Rows<'d> {
         let (editable, relay) = (self.editable, outbox.relay());
         self.variable = relay.row;
         self.model = outbox.rows(outbox.inserts[0])?.into_iter().next()?;
-        let keys = outbox
-            .columns()
-            .into_iter()
-            .filter(|item| item.begins("primary") || item.begins("unique"));
-        let keys = Vec::from_iter(keys);
-        for item in outbox.columns() {
-            let name = item[0].text.trim_matches('"');
+        let schema = outbox.table.schema;
+        for item in outbox.table.items() {
+            let Some(position) = schema.column(item[0].name()) else {
+                continue;
+            };
+            let name = &*schema.names[usize::from(position)];
             let field = format!("{} . {name}", relay.row);
             self.columns.push(Column {
                 name: name.to_owned(),
                 kind: declared_type(item)?,
                 is_new: false,
                 is_sent: relay.sends.iter().any(|send| action(send).has(&field)) && !item.has("serial"),
-                is_unique: item.has("primary key") || item.has("unique") || keys.iter().any(|key| key.has(name)),
+                is_unique: schema.uniques.iter().any(|key| key.columns.contains(&position)),
             });
         }
 

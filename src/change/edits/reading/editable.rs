@@ -1,14 +1,14 @@
 //! A valid text as the edits see it: its outline and its compiled scenario.
 
-use super::facts::{BlockFacts, StepFacts};
 use super::words::{encloses, inlined};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::engine::simulation::{Trace, World, end_of, run};
 use crate::language::outline::{Block, Body, Outline, Splice, Word, Words};
 use crate::language::parse_if_valid;
+use crate::model::program::design::{BlockFacts, Design, StepFacts};
 use crate::model::program::part::Part;
 use crate::model::program::value_flow::Assignments;
-use crate::model::program::{QueueSchema, Scenario};
+use crate::model::program::{QueueSchema, Relation, Scenario};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::ops::Deref;
@@ -21,8 +21,8 @@ pub struct Editable<'t> {
     /// The events of that run, which few edits need.
     trace: OnceCell<Trace>,
     assignments: OnceCell<Assignments>,
-    pub(crate) facts: Vec<BlockFacts<'t>>,
-    /// For each line its steps, as indices into `facts` and their steps. Log rows are left out: they decide no edit.
+    pub design: Design<'t>,
+    /// For each line its steps, as indices into the design's blocks and their steps. Log rows are left out: they decide no edit.
     steps: BTreeMap<u32, Vec<(usize, usize)>>,
     /// For each line that runs a handler of its service, the line of that handler.
     calls: BTreeMap<u32, u32>,
@@ -38,16 +38,16 @@ impl<'t> Deref for Editable<'t> {
 
 impl<'t> Editable<'t> {
     pub fn new(text: &'t str, scenario: &'t Scenario) -> Editable<'t> {
-        let (outline, facts) = (Outline::without_qualifiers(text), BlockFacts::all(scenario));
+        let (outline, design) = (Outline::without_qualifiers(text), Design::of(scenario));
         Editable {
-            steps: steps_by_line(&facts),
+            steps: steps_by_line(&design.blocks),
             calls: calls_by_line(&outline),
             outline,
             scenario,
             end: OnceCell::new(),
             trace: OnceCell::new(),
             assignments: OnceCell::new(),
-            facts,
+            design,
         }
     }
 
@@ -69,20 +69,25 @@ impl<'t> Editable<'t> {
         path
     }
 
+    /// The statement that stands in this line.
+    pub(crate) fn block_at(&self, line: u32) -> Option<&Block<'t>> {
+        self.path_to(line).pop()
+    }
+
     /// The handler of its own service that a line runs.
     pub(crate) fn method_of(&self, line: &Block<'_>) -> Option<&Block<'t>> {
-        self.path_to(*self.calls.get(&line.line)?).pop()
+        self.block_at(*self.calls.get(&line.line)?)
     }
 
     /// The lines of its own service that run a handler.
     pub(crate) fn calls_of(&self, method: &Block<'_>) -> Vec<&Block<'t>> {
         let calls = self.calls.iter().filter(|(_, called)| **called == method.line);
-        calls.filter_map(|(line, _)| self.path_to(*line).pop()).collect()
+        calls.filter_map(|(line, _)| self.block_at(*line)).collect()
     }
 
     /// True for a handler that no `call` names.
     pub(crate) fn is_method(&self, trigger: &Block<'_>) -> bool {
-        trigger.is("handle") && self.facts.iter().all(|facts| facts.line() != trigger.line)
+        trigger.is("handle") && self.design.blocks.iter().all(|facts| facts.line() != trigger.line)
     }
 
     /// The trigger whose pass runs a line. For a method it is that of its first caller.
@@ -97,13 +102,13 @@ impl<'t> Editable<'t> {
     /// The facts about the trigger whose pass runs a line.
     pub(crate) fn facts_of(&self, line: &Block<'_>) -> Option<&BlockFacts<'t>> {
         let trigger = self.trigger_of(line)?;
-        self.facts.iter().find(|facts| facts.line() == trigger.line)
+        self.design.blocks.iter().find(|facts| facts.line() == trigger.line)
     }
 
     /// The steps that stand in a line, in each trigger that runs it.
     pub(crate) fn steps_at(&self, line: &Block<'_>) -> impl Iterator<Item = &StepFacts<'t>> {
         let places = self.steps.get(&line.line).into_iter().flatten();
-        places.map(|(block, step)| &self.facts[*block].steps[*step])
+        places.map(|(block, step)| &self.design.blocks[*block].steps[*step])
     }
 
     pub(crate) fn is_database(&self, index: u16, database: &Block<'_>) -> bool {
@@ -160,47 +165,10 @@ impl<'t> Editable<'t> {
             .declared(party.kind())
             .find(|block| block.name() == party.name(program))?;
         match part {
-            Part::Table { .. } => {
-                let found = tables(owner).find(|(table, _)| table.trim_matches('"').eq_ignore_ascii_case(name));
-                Some(found?.1)
-            }
+            Part::Table { database, table } => Some(self.table(Relation::Table { database, table })?.declaration),
             Part::Queue(_) => owner.children.iter().find(|block| block.name() == name),
             _ => Some(owner),
         }
-    }
-
-    /// Returns an unused table name. For a service with several databases, it must be unused in every database.
-    pub fn free_table(&self, body: &Body<'_>, database: &Block<'_>, name: &str) -> String {
-        let is_seen = |other: &&Block<'_>| other.line == database.line || body.database().is_none();
-        free(name, |name| {
-            let mut known = self.declared("database").filter(is_seen).flat_map(tables);
-            known.any(|(table, _)| table == name)
-        })
-    }
-
-    /// Adds a table behind the last one of a database.
-    pub fn with_table(&self, database: &Block<'_>, table: &str) -> Option<Splice> {
-        let last = self.lines(tables(database).next_back()?.1);
-        Some(self.new_lines(last.end, last.start, table))
-    }
-
-    /// Adds a column to the table that a statement is about, before its constraints. Returns its name, which may get a number.
-    pub fn with_column(&self, table: &str, name: &str, kind: &str) -> Option<(String, Splice)> {
-        let mut all = self.declared("database").flat_map(tables);
-        let columns = all
-            .find(|(own, _)| own.eq_ignore_ascii_case(table))?
-            .1
-            .words
-            .inside()?
-            .items();
-        let name = free(name, |name| columns.iter().any(|column| column.begins(name)));
-        let is_constraint = |item: &[Word<'_>]| {
-            ["primary", "unique", "constraint", "check", "foreign"]
-                .iter()
-                .any(|word| item.begins(word))
-        };
-        let last = columns.iter().rfind(|item| !is_constraint(item))?;
-        Some((name.clone(), self.appended(last, &format!(", {name} {kind}"))))
     }
 
     /// The end of the run without faults.
@@ -221,7 +189,7 @@ impl<'t> Editable<'t> {
 
     /// Returns the name, with a number appended if a declaration or table already uses it.
     pub fn unused(&self, name: &str) -> String {
-        let tables = self.declared("database").flat_map(tables).map(|(name, _)| name);
+        let tables = self.tables().map(|table| &*table.schema.name);
         let used: Vec<&str> = self.blocks.iter().map(Block::name).chain(tables).collect();
         free(name, |name| used.iter().any(|used| used.eq_ignore_ascii_case(name)))
     }
@@ -265,13 +233,6 @@ pub fn on_database(body: &Body<'_>, database: &Block<'_>) -> String {
         Some(_) => String::new(),
         None => format!(" on {}", database.name()),
     }
-}
-
-/// The tables of a database, with their names.
-pub fn tables<'d>(database: &'d Block<'d>) -> impl DoubleEndedIterator<Item = (&'d str, &'d Block<'d>)> {
-    let tables = database.children.iter();
-    let tables = tables.filter(|block| block.is("table") || block.words.begins("create table"));
-    tables.filter_map(|table| Some((name_before_columns(&table.words)?, table)))
 }
 
 /// The word before the first parenthesis: the table of `insert into shop.orders (…)`.

@@ -1,7 +1,6 @@
 //! The values that identify a message or a call.
 
 use super::editable::Editable;
-use super::facts::BlockFacts;
 use super::outbox::outboxes;
 use super::requests::parameters;
 use super::requests::{calls_of_handler, publishes};
@@ -9,6 +8,7 @@ use crate::base::value::Name;
 use crate::language::outline::Block;
 use crate::language::outline::Words;
 use crate::model::expression::{Expr, Slot};
+use crate::model::program::design::BlockFacts;
 use crate::model::program::value_flow::{WorkIds, is_message_id};
 use crate::model::program::{CAUSE, EFFECT, Program, PromiseKind, Relation, Request, Scenario, Service, TriggerKind};
 

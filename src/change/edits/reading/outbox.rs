@@ -1,9 +1,9 @@
-//! Recognises an outbox: a table that no promise counts, and whose rows a standing relay sends.
+//! The lines of an outbox: its table, its relays and its inserts.
 
-use super::editable::{Editable, tables};
-use super::facts::is_promised;
-use super::relay::{Relay, Route, relays};
-use super::words::{action, does, is_about, is_inline, mentions, table};
+use super::editable::Editable;
+use super::relay::{Relay, Route};
+use super::tables::Table;
+use super::words::{action, is_inline};
 use crate::language::outline::{Block, Word, Words};
 
 /// The column in which a row names its target, once an outbox has several.
@@ -13,9 +13,7 @@ pub const POSITION: &str = "position serial primary key";
 
 pub struct Outbox<'d> {
     editable: &'d Editable<'d>,
-    pub database: &'d Block<'d>,
-    pub name: &'d str,
-    pub declaration: &'d Block<'d>,
+    pub table: Table<'d>,
     /// Never empty.
     pub relays: Vec<Relay<'d>>,
     /// Never empty. Each has a line of its own.
@@ -25,46 +23,33 @@ pub struct Outbox<'d> {
 /// Columns and values of one row of an `insert … values`.
 pub type InsertedRow<'d> = Vec<(&'d str, &'d [Word<'d>])>;
 
+/// Leaves out an outbox whose insert shares its line with an `if` or a trigger: no edit can change that.
 pub fn outboxes<'d>(editable: &'d Editable<'d>) -> Vec<Outbox<'d>> {
-    let mut found: Vec<Outbox<'d>> = Vec::new();
-    for relay in relays(editable).into_iter().filter(Relay::is_standing) {
-        let Some(outbox) = Outbox::of(editable, relay) else {
-            continue;
-        };
-        let line = outbox.declaration.line;
-        match found.iter_mut().find(|known| known.declaration.line == line) {
-            Some(known) => known.relays.extend(outbox.relays),
-            None => found.push(outbox),
+    let (design, mut found) = (&editable.design, Vec::<Outbox<'d>>::new());
+    let blocks = design.blocks.iter().filter(|block| design.outbox_of(block).is_some());
+    for relay in blocks.filter_map(|block| Relay::of(editable, block)) {
+        match found
+            .iter_mut()
+            .find(|known| known.table.relation == relay.table.relation)
+        {
+            Some(known) => known.relays.push(relay),
+            None => found.push(Outbox::of(editable, relay)),
         }
     }
+    found.retain(|outbox| !outbox.inserts.iter().any(|insert| is_inline(insert)));
     found
 }
 
 impl<'d> Outbox<'d> {
-    /// `None` if a promise names its table or a table that the relay writes: that is business data.
-    fn of(editable: &'d Editable<'d>, relay: Relay<'d>) -> Option<Outbox<'d>> {
-        let lines = editable.lines_run_by(relay.trigger).into_iter();
-        let written = lines.filter(|line| editable.writes(line));
-        let mut used = written.filter_map(|line| table(action(line))).chain([relay.table]);
-        if used.any(|table| is_promised(editable.scenario, table)) {
-            return None;
-        }
-
-        let (database, declaration) = declared(editable, &relay)?;
-        let inserts = Vec::from_iter(editable.service_blocks().filter(|line| {
-            does(line, &["insert"]) && is_about(action(line), relay.table) && editable.is_on(line, database)
-        }));
-        if inserts.is_empty() || inserts.iter().any(|insert| is_inline(insert)) {
-            return None;
-        }
-        Some(Outbox {
+    fn of(editable: &'d Editable<'d>, relay: Relay<'d>) -> Outbox<'d> {
+        let table = relay.table;
+        let fills = |line: &&Block<'_>| editable.steps_at(line).any(|step| step.inserts_into(table.relation));
+        Outbox {
             editable,
-            database,
-            name: relay.table,
-            declaration,
+            table,
             relays: vec![relay],
-            inserts,
-        })
+            inserts: editable.service_blocks().filter(fills).collect(),
+        }
     }
 
     pub fn relay(&self) -> &Relay<'d> {
@@ -73,12 +58,7 @@ impl<'d> Outbox<'d> {
 
     /// True if it has the form that an edit writes, also in an earlier release.
     pub fn has_own_form(&self) -> bool {
-        self.declaration.words.has(POSITION)
-    }
-
-    /// The columns and constraints of its table.
-    pub fn columns(&self) -> Vec<&'d [Word<'d>]> {
-        self.declaration.words.inside().unwrap_or_default().items()
+        self.table.declaration.words.has(POSITION)
     }
 
     /// The route of each request of its relay. `None` unless each has one, by the same column.
@@ -124,10 +104,10 @@ impl<'d> Outbox<'d> {
     pub fn rows(&self, insert: &'d Block<'d>) -> Option<Vec<InsertedRow<'d>>> {
         let words = action(insert);
         let (head, rest) = words.split_at(words.locate("values")?.end);
-        let columns = head.inside().map_or_else(|| self.columns(), Words::items);
+        let columns = head.inside().map_or_else(|| self.table.items(), Words::items);
         let rows = rest.items().into_iter().take_while(|row| row.begins("("));
         let row = |row: &'d [Word<'d>]| {
-            let names = columns.iter().map(|column| column[0].text.trim_matches('"'));
+            let names = columns.iter().map(|column| column[0].name());
             Some(names.zip(row.inside()?.items()).collect())
         };
         rows.map(row).collect()
@@ -135,7 +115,7 @@ impl<'d> Outbox<'d> {
 
     /// The `waiting in` lines of the promises that name it.
     pub fn waiting_lines(&self) -> Vec<&'d Block<'d>> {
-        let set = format!("waiting in {} . {}", self.database.name(), self.name);
+        let set = format!("waiting in {} . {}", self.table.database.name(), self.table.schema.name);
         let lines = self.editable.members("promise", "waiting");
         lines.filter(|line| line.words.begins(&set)).collect()
     }
@@ -147,16 +127,4 @@ pub fn is_on_way_of(editable: &Editable<'_>, one: &Block<'_>, other: &Block<'_>)
     let fork = ones.into_iter().zip(others).find(|(one, other)| one.line != other.line);
     let is_branch = |line: &Block<'_>| line.is("if") || line.is("else");
     !fork.is_some_and(|(one, other)| is_branch(one) && is_branch(other))
-}
-
-/// The database of a relay's table, and the declaration of that table.
-fn declared<'d>(editable: &'d Editable<'d>, relay: &Relay<'_>) -> Option<(&'d Block<'d>, &'d Block<'d>)> {
-    let databases = editable.database_at(relay.source).into_iter();
-    let mut databases = databases
-        .chain(editable.declared("database"))
-        .filter(|database| mentions(&relay.service.words[2..], database.name()));
-    databases.find_map(|database| {
-        let (_, declaration) = tables(database).find(|(name, _)| name.eq_ignore_ascii_case(relay.table))?;
-        Some((database, declaration))
-    })
 }

@@ -5,17 +5,17 @@
 //! several callers gets no new argument, and its request moves to an outbox only together with a write of that method.
 
 use super::editable::Editable;
-use super::facts::{BlockFacts, StepFacts, is_promised};
-use super::words::{action, does, is_inline, table};
+use super::words::{does, is_inline};
 use crate::language::outline::{Block, Body, Outline, StatementKind};
 use crate::model::program::control_flow::Transactions;
+use crate::model::program::design::{BlockFacts, StepFacts};
 use crate::model::program::{Party, Pc, Service};
 
 impl<'t> Editable<'t> {
     /// The blocks of all services that begin a pass.
     pub(crate) fn triggers(&self) -> impl Iterator<Item = &Block<'t>> {
         self.service_members()
-            .filter(|member| self.facts.iter().any(|facts| facts.line() == member.line))
+            .filter(|member| self.design.blocks.iter().any(|facts| facts.line() == member.line))
     }
 
     /// A block and the lines within it, each followed by those of the method that it runs.
@@ -193,7 +193,7 @@ impl<'t> Editable<'t> {
             Party::Database(index) => database.is_none_or(|wanted| self.is_database(index, wanted)),
             _ => false,
         })?;
-        self.path_to(facts.instruction(open.begin).line()?).pop()
+        self.block_at(facts.instruction(open.begin).line()?)
     }
 
     /// A line such as `try` has no instruction, so the first one within it counts, or else the next one.
@@ -234,9 +234,10 @@ impl<'t> Editable<'t> {
             .of_kind(StatementKind::Write)
             .flat_map(|(_, write)| self.lines_run_by(write.block));
         let writes = Vec::from_iter(lines.filter(|line| self.writes(line)));
-        let counted = writes
-            .iter()
-            .find(|write| table(action(write)).is_some_and(|name| is_promised(self.scenario, name)));
+        let counted = writes.iter().find(|write| {
+            self.table_at(write)
+                .is_some_and(|table| self.design.is_counted(table.relation))
+        });
         if let Some(write) = counted
             .or(writes.first())
             .copied()

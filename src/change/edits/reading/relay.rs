@@ -1,15 +1,15 @@
-//! Recognises a relay: a trigger that reads the rows of a table and sends their fields.
+//! The lines of a relay, and the requests that it makes for a row.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
-use crate::change::edits::reading::requests::calls_service;
+use crate::change::edits::reading::tables::Table;
 use crate::change::edits::reading::words::{action, does, table, variable, whole_action};
 use crate::language::outline::{Block, Word, WordKind, Words};
+use crate::model::program::design::BlockFacts;
 
 pub struct Relay<'d> {
     pub service: &'d Block<'d>,
     pub trigger: &'d Block<'d>,
-    pub table: &'d str,
+    pub table: Table<'d>,
     /// The statement or the `follow` that gives the rows.
     pub source: &'d Block<'d>,
     /// The variable of one row.
@@ -29,42 +29,25 @@ pub struct Route<'d> {
 
 /// Finds all relays, including consumers and handlers that send rows they have read.
 pub fn relays<'d>(editable: &'d Editable<'d>) -> Vec<Relay<'d>> {
-    let mut all = Vec::new();
-    for service in editable.declared("service") {
-        let triggers = service.children.iter().filter(|trigger| !editable.is_method(trigger));
-        all.extend(triggers.filter_map(|trigger| Relay::of(editable, service, trigger)));
-    }
-    all
+    let blocks = editable.design.blocks.iter();
+    blocks.filter_map(|block| Relay::of(editable, block)).collect()
 }
 
 impl<'d> Relay<'d> {
-    fn of(editable: &'d Editable<'d>, service: &'d Block<'d>, trigger: &'d Block<'d>) -> Option<Relay<'d>> {
-        let blocks = editable.lines_run_by(trigger);
-        blocks.iter().copied().find_map(|source| {
-            let (table, row) = rows(editable, source, &blocks)?;
-            let field = format!("{row} .");
-            let of_row = |name: &Word<'_>| assigned_value(&blocks, name).is_some_and(|value| value.has(&field));
-            let sending = blocks.iter().copied().filter(|block| {
-                editable.steps_at(block).any(StepFacts::sends)
-                    && (action(block).has(&field)
-                        || action(block).iter().any(of_row)
-                        || is_bare_call_for(editable, block, row))
-            });
-            Some(Relay {
-                service,
-                trigger,
-                table,
-                source: editable.unwrapped(source),
-                row,
-                sends: Some(sending.collect::<Vec<_>>()).filter(|sends| !sends.is_empty())?,
-            })
+    pub fn of(editable: &'d Editable<'d>, block: &BlockFacts<'d>) -> Option<Relay<'d>> {
+        let facts = block.relay()?;
+        Some(Relay {
+            service: editable.block_at(block.service.line)?,
+            trigger: editable.block_at(block.line())?,
+            table: editable.table(facts.table)?,
+            source: editable.block_at(facts.source)?,
+            row: facts.row,
+            sends: facts
+                .sends
+                .iter()
+                .map(|line| editable.block_at(*line))
+                .collect::<Option<_>>()?,
         })
-    }
-
-    /// True if a timer, a change feed or the start runs it, not a message or a call.
-    pub fn is_standing(&self) -> bool {
-        let is_any = |words: &[&str]| words.iter().any(|word| self.trigger.is(word));
-        is_any(&["every", "follow", "start"]) || self.trigger.words.has("every")
     }
 
     /// The route on which one of its lines lies.
@@ -139,34 +122,10 @@ impl<'d> Relay<'d> {
     }
 }
 
-/// True for a call of a service without arguments, which a loop makes for each of its rows.
-fn is_bare_call_for(editable: &Editable<'_>, call: &Block<'_>, row: &str) -> bool {
-    let is_loop = |owner: &&Block<'_>| owner.is("for") && owner.name() == row;
-    calls_service(editable, call)
-        && action(call).inside().is_some_and(<[_]>::is_empty)
-        && editable.path_to(call.line).iter().any(is_loop)
-}
-
 /// The expression that one of these lines assigns to a variable. `None` for the result of a request.
 fn assigned_value<'b>(lines: &[&'b Block<'b>], name: &Word<'_>) -> Option<&'b [Word<'b>]> {
     let line = lines.iter().find(|line| variable(line) == Some(name.text))?;
     Some(action(line)).filter(|value| table(value).is_none() && !does(line, &["publish", "call"]))
-}
-
-/// The table whose rows a line gives, and the variable that has one of them.
-fn rows<'d>(editable: &'d Editable<'d>, source: &'d Block<'d>, blocks: &[&'d Block<'d>]) -> Option<(&'d str, &'d str)> {
-    if source.is("follow") {
-        let last = source.words.iter().rposition(|word| word.is("as"))?;
-        return Some((table(&source.words)?, source.words.get(last + 1)?.text));
-    }
-    if source.is("for") {
-        return Some((table(source.words.inside()?)?, source.name()));
-    }
-    let request = editable.unwrapped(source);
-    let list = variable(source).filter(|_| !does(request, &["insert"]))?;
-    let is_loop = |block: &&&Block<'_>| block.is("for") && block.words.get(3).is_some_and(|word| word.text == list);
-    let row = blocks.iter().find(is_loop).map_or(list, |block| block.name());
-    Some((table(action(request))?, row))
 }
 
 /// Converts an inserted SQL value to an expression: variables lose their colon. A column that the insert omits becomes a fresh id.

@@ -1,13 +1,13 @@
 //! The requests that can go through an outbox: messages, calls of outside parties, and calls of services whose result nothing reads.
 
 use super::editable::{Editable, name_before_columns};
-use super::facts::StepFacts;
 use super::field_types::FieldSample;
 use super::words::{action, does, is_inline, lines_of, mentions, name, variable};
 use crate::engine::simulation::trace::EventKind;
 use crate::language::outline::Word;
 use crate::language::outline::{Block, Body, Statement, StatementKind, Words};
 use crate::model::program::Request;
+use crate::model::program::design::StepFacts;
 use crate::model::program::value_flow::Holder;
 
 /// Steps of a handler at which its arguments are looked up. Each costs a part of a run.

@@ -1,10 +1,10 @@
 //! The statuses that the rows of a table can have. A *place* is a table with the number of one of its columns.
 
 use super::editable::Editable;
-use super::facts::StepFacts;
 use crate::base::value::{Name, Value};
 use crate::model::expression::Expr;
 use crate::model::program::Relation;
+use crate::model::program::design::StepFacts;
 
 /// For each row, the statuses that it has in the run without faults, in their order.
 pub fn histories<'e>(editable: &'e Editable<'_>, (table, column): (Relation, u16)) -> Vec<Vec<&'e Name>> {
@@ -26,7 +26,7 @@ pub fn histories<'e>(editable: &'e Editable<'_>, (table, column): (Relation, u16
 
 /// Those that any step sets, also after an error.
 pub fn written_statuses<'e>(editable: &'e Editable<'_>, place: (Relation, u16)) -> Vec<&'e Name> {
-    let steps = editable.facts.iter().flat_map(|block| &block.steps);
+    let steps = editable.design.steps();
     steps.flat_map(|step| set_by(step, place)).collect()
 }
 

@@ -115,13 +115,13 @@ pub fn is_about(words: &[Word<'_>], name: &str) -> bool {
 /// The name at the start of these words, without its owner: `orders` of `shop.orders`.
 pub fn name<'w>(words: &[Word<'w>]) -> Option<&'w str> {
     match words {
-        [_, dot, name, ..] if dot.is(".") => Some(name.text.trim_matches('"')),
-        _ => Some(words.first()?.text.trim_matches('"')),
+        [_, dot, name, ..] if dot.is(".") => Some(name.name()),
+        _ => Some(words.first()?.name()),
     }
 }
 
 pub fn mentions(words: &[Word<'_>], name: &str) -> bool {
-    let mut texts = words.iter().map(|word| word.text.trim_matches('"'));
+    let mut texts = words.iter().map(|word| word.name());
     texts.any(|text| text.eq_ignore_ascii_case(name))
 }
 

@@ -1,11 +1,12 @@
 //! Finds the expression by which a block can name the work that it is doing.
 
 use super::consumer::Consumer;
-use super::editable::{Editable, tables};
-use super::facts::BlockFacts;
+use super::editable::Editable;
 use super::message_ids::gets_work_id;
-use super::words::{mentions, resolved, table};
+use super::words::{resolved, table};
 use crate::language::outline::{Block, Words};
+use crate::model::expression::TypeDetail;
+use crate::model::program::design::BlockFacts;
 
 /// The expression that identifies the work which a line is a part of: the key of a poller's row, or the id of the message or call.
 pub fn work_id_at(editable: &Editable<'_>, line: &Block<'_>) -> Option<String> {
@@ -31,16 +32,18 @@ fn key_of_row(editable: &Editable<'_>, line: &Block<'_>) -> Option<String> {
     let rows = resolved(each_row.words.behind("in")?, &editable.pass_of(line));
     let name = table(&rows[rows.iter().position(|word| !word.is("("))?..])?;
     let service = *editable.path_to(line.line).first()?;
-    let databases = editable
-        .declared("database")
-        .filter(|own| mentions(&service.words, own.name()));
-    let (_, declaration) = databases
-        .flat_map(tables)
-        .find(|(other, _)| other.eq_ignore_ascii_case(name))?;
-    let columns = declaration.words.inside()?.items();
-    let key = columns.into_iter().find(|column| column[1..].has("primary key"))?;
-    let value = format!("{}.{}", each_row.name(), key[0].text);
-    Some(match (key.has("uuid"), editable.declared("database").count()) {
+    let program = &editable.scenario.program;
+    let mut schemas = editable
+        .facts_of(line)?
+        .sources()
+        .filter_map(|source| program.table_schema(source));
+    let schema = schemas.find(|schema| schema.name.eq_ignore_ascii_case(name))?;
+    let [key] = schema.uniques.iter().find(|key| key.primary)?.columns[..] else {
+        return None;
+    };
+    let key = &schema.columns[usize::from(key)];
+    let value = format!("{}.{}", each_row.name(), key.name);
+    Some(match (key.detail == TypeDetail::Uuid, program.databases.len()) {
         (true, _) => value,
         (false, 1) => format!("'{name}-' || {value}"),
         (false, _) => format!("'{}-{name}-' || {value}", service.name()),

@@ -14,7 +14,7 @@ use crate::change::edits::offer::service_cure::spans_services;
 use crate::change::edits::read;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::table::{EditRole, EditTrait, Weaker, weakened};
-use crate::model::program::{Design, Scenario};
+use crate::model::program::{Fingerprint, Scenario};
 use crate::search::DesignCheck;
 use std::rc::Rc;
 
@@ -117,8 +117,8 @@ impl Shortlisted {
         let (slot, design) = match self {
             Shortlisted::Edited(slot, design) => (slot, design),
             Shortlisted::OtherDesign(preset) => {
-                let scenario =
-                    read(preset.text).filter(|scenario| Design::of(scenario) != Design::of(original.scenario()))?;
+                let scenario = read(preset.text)
+                    .filter(|scenario| Fingerprint::of(scenario) != Fingerprint::of(original.scenario()))?;
                 let other = Candidate::original(preset.text, scenario);
                 let check = other.check().with_assumptions();
                 return Some((other, check));

@@ -4,7 +4,7 @@
 //! Each veto has a text in `tests/fixtures/offers/vetoes.tsv` whose offers change without it.
 //!
 //! Add a veto only if no run can show the harm: a function in `src/change/edits/rules/vetoes`, a row here, and such a text. Let it ask the
-//! `facts` of the compiled program, not its words.
+//! `Design`, not the words of the text.
 
 mod claims;
 mod errors;
@@ -20,10 +20,10 @@ use super::witnesses::is_active;
 use crate::change::edits::design::candidate::{Candidate, Proposal};
 use crate::change::edits::read;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::table::Edit;
 use crate::language::parse_if_valid;
 use crate::model::program::Scenario;
+use crate::model::program::design::{BlockFacts, Design, StepFacts};
 use moves::EditedBlock;
 
 /// Asks about one step of a block. The last argument has all blocks of the program.
@@ -147,11 +147,11 @@ fn forbids_edit(edit: &Edit, original: &Editable<'_>, text: &str) -> bool {
     let Some(edited) = parse_if_valid(text) else {
         return true;
     };
-    let after = BlockFacts::all(&edited);
-    let blocks = EditedBlock::all((original.text, &original.facts), (text, &after));
+    let after = Design::of(&edited).blocks;
+    let blocks = EditedBlock::all((original.text, &original.design.blocks), (text, &after));
     let mut vetoes = active_vetoes().filter(|(name, _)| edit.vetoes.contains(name));
     vetoes.any(|(_, veto)| match *veto {
-        Veto::HazardOfEdit(test) => has_more(&after, &original.facts, test),
+        Veto::HazardOfEdit(test) => has_more(&after, &original.design.blocks, test),
         Veto::ChangeByEdit(applies) => blocks.iter().any(applies),
         _ => false,
     })
@@ -179,7 +179,7 @@ pub(crate) fn forbids_text(original: &Editable<'_>, text: &str) -> bool {
 }
 
 fn forbids_code((original_text, original): (&str, &Scenario), text: &str, edited: &Scenario) -> bool {
-    let (before, after) = (BlockFacts::all(original), BlockFacts::all(edited));
+    let (before, after) = (Design::of(original).blocks, Design::of(edited).blocks);
     let blocks = EditedBlock::all((original_text, &before), (text, &after));
     any_veto(&|veto| match veto {
         Veto::Hazard(test) => has_more(&after, &before, test),
@@ -191,7 +191,7 @@ fn forbids_code((original_text, original): (&str, &Scenario), text: &str, edited
 }
 
 pub(crate) fn forbids_offer(original: &Scenario, offered: &Scenario, is_lossy_choice: bool) -> bool {
-    let (before, after) = (BlockFacts::all(original), BlockFacts::all(offered));
+    let (before, after) = (Design::of(original).blocks, Design::of(offered).blocks);
     any_veto(&|veto| match (veto, is_lossy_choice) {
         (Veto::InOffer(test), false) | (Veto::InLossyChoice(test), true) => has_more(&after, &before, test),
         _ => false,

@@ -4,12 +4,12 @@ use super::SwitchKind;
 use super::site::Site;
 use crate::change::edits::reading::consumer::{Consumer, MessageScope, consumers};
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{
     action, does, exits, is_inline, leaves_pass, lines_of, statements, whole_action,
 };
 use crate::change::edits::writing::borders::unindented;
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
+use crate::model::program::design::StepFacts;
 
 pub const FIRST: &str = "first";
 pub const LAST: &str = "last";

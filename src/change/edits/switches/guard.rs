@@ -1,50 +1,41 @@
-//! Recognises the statements with which a consumer remembers a message and skips a known one, and changes them.
+//! Changes the statements with which a consumer remembers a message and skips a known one.
 
 use crate::change::edits::reading::consumer::MessageScope;
-use crate::change::edits::reading::editable::{Editable, on_database, tables};
-use crate::change::edits::reading::facts::StepFacts;
+use crate::change::edits::reading::editable::{Editable, on_database};
+use crate::change::edits::reading::tables::Table;
 use crate::change::edits::reading::words::{
-    action, does, exits, is_about, is_inline, lines_of, located, statements, table, variable, whole_action,
+    action, does, exits, is_about, is_inline, lines_of, located, statements, variable, whole_action,
 };
 use crate::change::edits::writing::borders::flattened;
 use crate::change::edits::writing::declaring::without_table;
 use crate::change::edits::writing::inbox_lines::on_duplicate;
 use crate::change::edits::writing::removal::Removal;
 use crate::language::outline::{Block, Body, Outline, Splice, Statement, Words};
+use crate::model::program::design::StepFacts;
 
-/// Limit of inserts examined per trigger, because each one scans all conditions.
-const INSERTS_MAX: usize = 16;
-
-/// An insert that is checked: by `on duplicate`, by its result, or by a select of the same table.
+/// An entry in an inbox, with the lines that ask whether it was there.
 pub struct Guard<'d> {
     editable: &'d Editable<'d>,
     place: MessageScope<'d>,
-    pub table: &'d str,
-    database: &'d Block<'d>,
+    pub table: Table<'d>,
     insert: &'d Block<'d>,
 }
 
 impl<'d> Guard<'d> {
     pub fn all(editable: &'d Editable<'d>, place: &MessageScope<'d>) -> Vec<Guard<'d>> {
-        let inserts = place.main_path().into_iter();
-        let guards = inserts.filter(|block| does(block, &["insert"])).filter_map(|insert| {
+        let guards = place.main_path().into_iter().filter_map(|insert| {
             Some(Guard {
                 editable,
                 place: place.clone(),
-                table: table(action(insert))?,
-                database: editable.database_at(insert)?,
+                table: editable.table(editable.steps_at(insert).find_map(|step| step.inbox)?)?,
                 insert,
             })
         });
-        guards.take(INSERTS_MAX).filter(Guard::is_checked).collect()
+        guards.collect()
     }
 
-    fn is_checked(&self) -> bool {
-        statements(self.place.bodies).any(|statement| {
-            let is_around = statement.lines.contains(&self.insert.words.span().start);
-            let is_handled = statement.handlers.iter().any(is_on_duplicate);
-            is_around && is_handled || self.is_then_new(statement.block).is_some()
-        })
+    fn name(&self) -> &'d str {
+        &self.table.schema.name
     }
 
     /// True if the `if` block runs for a new message, false if for a known one. `None` if the line is not such a test.
@@ -52,7 +43,7 @@ impl<'d> Guard<'d> {
         let condition = block.words.get(1..block.words.len() - whole_action(block).len());
         let condition = condition.filter(|_| block.is("if"))?;
         let is_lookup = match condition.locate("select") {
-            Some(select) => is_about(&condition[select.start..], self.table).then_some(true)?,
+            Some(select) => is_about(&condition[select.start..], self.name()).then_some(true)?,
             None if condition.has("and") || condition.has("or") => return None,
             None => {
                 let is_asked = |name| condition.iter().any(|word| word.text == name);
@@ -71,13 +62,13 @@ impl<'d> Guard<'d> {
     /// The statements that use its table.
     fn table_lines(&self) -> impl Iterator<Item = &'d Block<'d>> {
         let blocks = self.place.body().trigger.descendants().into_iter();
-        blocks.filter(|block| is_about(action(block), self.table))
+        blocks.filter(|block| is_about(action(block), self.name()))
     }
 
     /// The writes to other tables; if there are none, the remaining work, such as calls and messages.
     pub fn work(&self) -> Vec<&'d Block<'d>> {
         let mut work = self.place.main_path();
-        work.retain(|block| self.editable.runs(block, StepFacts::is_work) && !is_about(action(block), self.table));
+        work.retain(|block| self.editable.runs(block, StepFacts::is_work) && !is_about(action(block), self.name()));
         if work.iter().any(|block| self.editable.writes(block)) {
             work.retain(|block| self.editable.writes(block));
         }
@@ -85,15 +76,15 @@ impl<'d> Guard<'d> {
     }
 
     fn is_in_database(&self, work: &Block<'_>) -> bool {
-        !self.editable.writes(work) || self.editable.is_on(work, self.database)
+        !self.editable.writes(work) || self.editable.is_on(work, self.table.database)
     }
 
     fn transaction_at(&self, line: &Block<'_>) -> Option<&'d Block<'d>> {
-        self.editable.transaction_at(line, Some(self.database))
+        self.editable.transaction_at(line, Some(self.table.database))
     }
 
     fn borders(&self) -> Vec<&'d Block<'d>> {
-        self.editable.borders(self.place.body().trigger, self.database)
+        self.editable.borders(self.place.body().trigger, self.table.database)
     }
 
     /// The work that commits together with the insert.
@@ -120,7 +111,7 @@ impl<'d> Guard<'d> {
                 }
                 (Some(false), []) => removal.cut(statement.lines.clone()),
                 (Some(false), _) => return None,
-                (None, _) if is_about(action(statement.block), self.table) => removal.cut(statement.lines.clone()),
+                (None, _) if is_about(action(statement.block), self.name()) => removal.cut(statement.lines.clone()),
                 (None, _) => {}
             }
         }
@@ -132,7 +123,7 @@ impl<'d> Guard<'d> {
                 removal.cut(self.statement(pair[1])?.lines.clone());
             }
         }
-        removal.cut_table(self.database, self.table);
+        removal.cut_table(self.table);
         Some(removal.text(Vec::new()))
     }
 
@@ -155,9 +146,9 @@ impl<'d> Guard<'d> {
         let (editable, work) = (self.editable, self.work());
         let target = editable
             .database_at(work.first()?)
-            .filter(|target| target.line != self.database.line)?;
+            .filter(|target| target.line != self.table.database.line)?;
         let is_used_elsewhere = editable.service_blocks().any(|line| {
-            is_about(action(line), self.table)
+            is_about(action(line), self.name())
                 && editable
                     .path_to(line.line)
                     .first()
@@ -168,11 +159,11 @@ impl<'d> Guard<'d> {
             return None;
         }
 
-        let (_, declaration) = tables(self.database).find(|(name, _)| name.eq_ignore_ascii_case(self.table))?;
-        let mut splices = vec![editable.with_table(target, editable.text[editable.lines(declaration)].trim())?];
-        splices.extend(without_table(editable, self.database, declaration));
+        let declaration = self.table.declaration;
+        let mut splices = vec![editable.with_table(target, editable.text[editable.lines(declaration)].trim())];
+        splices.extend(without_table(editable, self.table.database, declaration));
         // `redis.seen` becomes `ledger.seen`.
-        let qualified = format!("{} . {}", self.database.name(), self.table);
+        let qualified = format!("{} . {}", self.table.database.name(), self.name());
         let outline = Outline::new(editable.text);
         let lines = outline.blocks.iter().flat_map(Block::descendants);
         let qualifiers = lines.filter_map(|line| line.words.get(line.words.locate(&qualified)?.start));
@@ -238,7 +229,7 @@ impl<'d> Guard<'d> {
         if variable(self.insert).is_some() || is_inline(self.insert) || !self.asks_only_for_row() {
             return None;
         }
-        let handler = on_duplicate(self.editable, body, self.table, Some(format!("rollback{}", self.on())));
+        let handler = on_duplicate(self.editable, body, self.name(), Some(format!("rollback{}", self.on())));
         let lines = self.editable.lines(self.insert);
         Some([
             self.editable.removed(clause),
@@ -254,7 +245,7 @@ impl<'d> Guard<'d> {
             return false;
         }
         let mut steps = lines.iter().flat_map(|line| self.editable.steps_at(line));
-        !steps.any(|step| step.reads() && step.asks_for_state_of(self.table))
+        !steps.any(|step| step.reads() && step.asks_for_state_of(self.name()))
     }
 
     /// Moves the `commit` that ends a branch behind it, because a pass that skips the branch must commit, too.
@@ -328,12 +319,8 @@ impl<'d> Guard<'d> {
     }
 
     fn on(&self) -> String {
-        on_database(self.place.body(), self.database)
+        on_database(self.place.body(), self.table.database)
     }
-}
-
-fn is_on_duplicate(handler: &Block<'_>) -> bool {
-    handler.is("on") && handler.words.has("duplicate")
 }
 
 /// The statement of a block that contains a line.

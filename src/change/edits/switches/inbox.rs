@@ -6,14 +6,14 @@ use super::{SwitchKind, ack};
 
 use crate::change::edits::reading::consumer::{Consumer, MessageScope, consumers};
 use crate::change::edits::reading::editable::{Editable, on_database};
-use crate::change::edits::reading::facts::{StepFacts, is_promised};
-use crate::change::edits::reading::words::{action, does, encloses, is_about, located, table, variable};
+use crate::change::edits::reading::words::{action, encloses, located, variable};
 use crate::change::edits::writing::declaring::new_database;
 use crate::change::edits::writing::inbox_lines::{
     INBOX_COLUMNS, consumer_name, early_exit, inbox_insert, inbox_table, usual_answer,
 };
 use crate::language;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Words};
+use crate::model::program::design::StepFacts;
 
 const OWN: &str = "own-transaction";
 pub const SAME: &str = "same-transaction";
@@ -34,7 +34,8 @@ fn site<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>, number: usize) 
     }
     let at = (consumer.service.name(), consumer.places.first()?.body().trigger.line);
     let site = match guard(editable, consumer) {
-        Some(guard) if is_handed_on(editable, consumer, guard.table) => return None,
+        // Such an inbox is a queue: without it, no work would be done.
+        Some(guard) if editable.design.is_handed_on(guard.table.relation) => return None,
         Some(guard) => {
             let current = if guard.shared_work().is_empty() { OWN } else { SAME };
             Site::new(SwitchKind::Inbox, at, (current, &CHOICES), move |choice| match choice {
@@ -71,34 +72,18 @@ pub fn lacks_inbox<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>) -> b
     guard(editable, consumer).is_none() && place_of_work(editable, consumer).is_some()
 }
 
-/// Finds the guard that acts as an inbox. A checked insert into business data is idempotent work, not an inbox.
+/// Finds the entry in an inbox that guards some work, be it that of a worker.
 fn guard<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>) -> Option<Guard<'d>> {
     let mut guards = consumer.places.iter().flat_map(|place| Guard::all(editable, place));
-    guards.find(|guard| {
-        !is_promised(editable.scenario, guard.table)
-            && (!guard.work().is_empty() || is_handed_on(editable, consumer, guard.table))
-    })
-}
-
-/// True if a worker takes the rows of this table. Such an inbox is a queue: without it, no work would be done.
-fn is_handed_on(editable: &Editable<'_>, consumer: &Consumer<'_>, name: &str) -> bool {
-    let workers = editable
-        .triggers()
-        .filter(|trigger| editable.is_run_by(trigger, |pass| !pass.receives() && !pass.is_handler()));
-    let takes = |block: &Block<'_>| {
-        let reads = does(block, &["select"]) || action(block).has("returning");
-        reads && is_about(action(block), name) || block.is("follow") && is_about(&block.words, name)
-    };
-    let shared = editable.lines_run_by(consumer.trigger);
-    workers
-        .flat_map(|worker| editable.lines_run_by(worker))
-        .any(|line| takes(line) && shared.iter().all(|other| other.line != line.line))
+    guards.find(|guard| !guard.work().is_empty() || editable.design.is_handed_on(guard.table.relation))
 }
 
 /// The block that gets a new inbox. `None` if the consumer has no work, or only stores its message for a worker, once.
 fn place_of_work<'c, 'd>(editable: &Editable<'_>, consumer: &'c Consumer<'d>) -> Option<&'c MessageScope<'d>> {
     let is_intake = |block: &Block<'_>| {
-        let is_queued = table(action(block)).is_some_and(|name| is_handed_on(editable, consumer, name));
+        let is_queued = editable
+            .table_at(block)
+            .is_some_and(|table| editable.design.is_handed_on(table.relation));
         action(block).has("on conflict") && is_queued
     };
     let mut effects = consumer
@@ -188,7 +173,7 @@ fn with_entry(
     let body = place.body();
     let (table, declarations, on) = match editable.database_of_work(body) {
         Some(database) => {
-            let (table, declaration) = inbox_table(editable, body, database)?;
+            let (table, declaration) = inbox_table(editable, body, database);
             (table, Vec::from_iter(declaration), on_database(body, database))
         }
         None => {

@@ -3,12 +3,12 @@
 use super::SwitchKind;
 use super::site::Site;
 use crate::change::edits::reading::editable::{Editable, on_database};
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{
     action, does, is_about, is_inline, leaves_pass, lines_of, located, table, whole_action,
 };
 use crate::change::edits::writing::borders::{flattened, moved_beside};
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, Words};
+use crate::model::program::design::StepFacts;
 
 pub(super) const NONE: &str = "none";
 pub const WAIT: &str = "wait";

@@ -3,9 +3,9 @@
 use super::SwitchKind;
 use super::site::Site;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::BlockFacts;
 use crate::change::edits::reading::words::{action, bodies_of, does, is_inline, lines_of, mentions, table, variable};
 use crate::language::outline::{Block, Body, Statement, StatementKind};
+use crate::model::program::design::BlockFacts;
 use std::ops::Range;
 
 pub const BEFORE: &str = "before";
@@ -91,12 +91,14 @@ fn is_mark(editable: &Editable<'_>, body: &Body<'_>, block: &Block<'_>) -> bool 
             .any(|other| other.has_result && step.changed_tables().into_iter().any(|table| other.uses(table)))
     };
     let mut passes = editable
-        .facts
+        .design
+        .blocks
         .iter()
         .filter(|pass| pass.steps.iter().any(|other| other.line == step.line));
     passes.any(|pass| {
         let mut siblings = editable
-            .facts
+            .design
+            .blocks
             .iter()
             .filter(|other| other.block.service == pass.block.service);
         let is_helper = pass.is_handler() && siblings.any(|other| other.is_standing() && reads_rows(other));

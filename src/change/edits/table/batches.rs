@@ -1,10 +1,10 @@
 //! Edits for batches, partly failed requests and parallel handlers.
 
 use crate::change::edits::reading::editable::{Editable, free};
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{action, does, is_inline, split_handler};
 use crate::language::outline::{Block, Splice, Word, Words};
 use crate::model::program::TriggerKind;
+use crate::model::program::design::StepFacts;
 
 /// A failure ends the loop over a batch, so that no later message overtakes.
 pub fn stop_batch(editable: &Editable<'_>) -> Vec<String> {

@@ -3,9 +3,9 @@
 use super::recovery::{MINUTE, is_released_at_start, later_end};
 use crate::base::value::Millis;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::change::edits::reading::words::{action, assignments, mentions, resolved, table};
 use crate::language::outline::{Block, Splice, Word, WordKind, Words};
+use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::{Relation, TriggerKind};
 
 /// A claim is stale after this many times the longest wait in the text.
@@ -15,7 +15,8 @@ const MARGIN: Millis = 3;
 pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for worker in editable
-        .facts
+        .design
+        .blocks
         .iter()
         .filter(|block| takes_released_rows(editable, block))
     {
@@ -35,7 +36,7 @@ fn takes_released_rows(editable: &Editable<'_>, worker: &BlockFacts<'_>) -> bool
     let TriggerKind::Receive { queue, .. } = worker.kind else {
         return worker.polls();
     };
-    let pollers = editable.facts.iter().filter(|block| block.polls());
+    let pollers = editable.design.blocks.iter().filter(|block| block.polls());
     pollers
         .flat_map(|poller| &poller.steps)
         .any(|step| step.targets().contains(&Relation::Queue(*queue)))
@@ -141,7 +142,9 @@ impl<'e> Claim<'e> {
             return Some((stamp[0].text.to_owned(), Vec::new()));
         }
 
-        let (time, added) = self.editable.with_column(self.table, "claimed_at", "timestamptz")?;
+        let (time, added) =
+            self.editable
+                .with_column(self.editable.table_at(self.line)?, "claimed_at", "timestamptz")?;
         let mut splices = vec![added];
         for line in self.editable.service_blocks() {
             // Another service may claim the rows in the same way.
@@ -210,6 +213,6 @@ fn is_constant(word: &Word<'_>) -> bool {
 
 /// The longest `sleep` or call.
 fn longest_wait(editable: &Editable<'_>) -> Millis {
-    let steps = editable.facts.iter().flat_map(|block| &block.steps);
+    let steps = editable.design.steps();
     steps.map(StepFacts::duration).max().unwrap_or(0)
 }

@@ -8,13 +8,13 @@ use super::errors::ERRORS_OF_OTHERS;
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::value::{Row, Value};
 use crate::change::edits::reading::editable::{Editable, free};
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::message_ids::identity;
 use crate::change::edits::reading::words::{action, is_inline, mentions};
 use crate::change::edits::writing::blocks::{indented, replaced, with_block};
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Pass, Trace, run};
 use crate::language::outline::{Block, Body, Splice};
+use crate::model::program::design::StepFacts;
 use crate::model::program::part::Part;
 use crate::model::program::product::Clause;
 use crate::model::program::{
@@ -66,7 +66,8 @@ fn loses_exhausted(editable: &Editable<'_>, schema: &QueueSchema) -> bool {
     let queues = &editable.scenario.program.queues;
     let is_own = |queue: u16| std::ptr::eq(&queues[usize::from(queue)], schema);
     let is_read = editable
-        .facts
+        .design
+        .blocks
         .iter()
         .any(|block| matches!(block.kind, TriggerKind::Receive { queue, .. } if is_own(*queue)));
     let is_dead = queues
@@ -148,7 +149,8 @@ fn poisoned_queues<'e>(editable: &'e Editable<'_>, clause: Clause) -> Vec<(&'e B
 /// A receiver without any `ack` gets every message again, and needs that statement instead.
 fn can_give_up(editable: &Editable<'_>, queue: u16, schema: &QueueSchema) -> bool {
     let mut receivers = editable
-        .facts
+        .design
+        .blocks
         .iter()
         .filter(|block| matches!(block.kind, TriggerKind::Receive { queue: source, .. } if *source == queue));
     schema.rules.attempts.is_none() && receivers.any(|receiver| receiver.steps.iter().any(StepFacts::acknowledges))

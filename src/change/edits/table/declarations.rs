@@ -1,10 +1,10 @@
 //! Edits that change a few words of a declaration or of a request.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{action, does, variable};
 use crate::change::edits::switches::renewal;
 use crate::language::outline::{Block, Body, Splice, Words};
+use crate::model::program::design::StepFacts;
 use crate::model::program::part::Part;
 use crate::model::program::product::{self, Clause};
 use crate::model::program::{Exhausted, PromiseKind, QueueSchema, Relation};
@@ -127,14 +127,14 @@ pub fn delete_processed(editable: &Editable<'_>) -> Vec<String> {
             matches!(&promise.kind, PromiseKind::AtMost(_, set) if set.filter.is_none() && set.relation == table)
         })
     };
-    let pollers = editable.facts.iter().filter(|block| block.polls());
+    let pollers = editable.design.blocks.iter().filter(|block| block.polls());
     editable.each(pollers.filter_map(|poller| {
         // An update in an error handler, a count of attempts and a claim all belong to a row that is not processed yet.
         let mut writes = poller.steps.iter().filter(|step| step.is_usual && step.writes());
         let mark = writes
             .rfind(|step| step.targets().into_iter().any(is_limited))
             .filter(|step| step.marks())?;
-        let words = action(editable.path_to(mark.line).pop()?);
+        let words = action(editable.block_at(mark.line)?);
         let (table, head) = (
             &words[1..words.locate("set")?.start],
             &words[..words.locate("where")?.start],

@@ -1,9 +1,9 @@
 //! Edits of error handlers.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{does, statements};
 use crate::language::outline::{Block, Splice, Word, Words};
+use crate::model::program::design::StepFacts;
 use crate::model::program::{Instruction, Relation, Request};
 
 /// Before a handler that swallows every error, another one lets the pass fail at those that a later attempt may not meet.
@@ -109,7 +109,8 @@ fn only_reports(editable: &Editable<'_>, step: &StepFacts<'_>) -> bool {
         return false;
     };
     let mut usual = editable
-        .facts
+        .design
+        .blocks
         .iter()
         .flat_map(|block| &block.steps)
         .filter(|other| other.is_usual);

@@ -1,12 +1,12 @@
 //! Edits that let a write change its row only if that is still in the state which the pass has read or set.
 
 use crate::change::edits::reading::editable::{Editable, free};
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{
     action, assignments, does, encloses, exits, is_about, is_inline, lines_of, mentions, table, variable, whole_action,
 };
 use crate::change::edits::writing::blocks::{indented, replaced};
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
+use crate::model::program::design::StepFacts;
 
 /// Repeats the condition of a select in the update that claims its row, and does the work only if that update changed the row.
 pub fn check_claim(editable: &Editable<'_>) -> Vec<String> {

@@ -4,13 +4,13 @@ use super::messages::field;
 use crate::base::value::Name;
 use crate::change::edits::read;
 use crate::change::edits::reading::editable::{Editable, free, name_before_columns};
-use crate::change::edits::reading::facts::BlockFacts;
 use crate::change::edits::reading::words::{action, does, id_generator, resolved, variable, with_last_item};
 use crate::change::edits::reading::work_id::work_id_at;
 use crate::change::edits::writing::keys::{identifying_columns, with_key};
 use crate::change::edits::writing::work_ids::with_id_passed;
 use crate::language::outline::{Block, Splice, Word, Words};
 use crate::model::program::Relation;
+use crate::model::program::design::BlockFacts;
 use crate::model::program::value_flow::WorkIds;
 
 /// The outside party drops a call whose key it knows.

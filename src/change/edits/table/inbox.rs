@@ -1,32 +1,22 @@
 //! The edit that gives each consumer its own entries in a shared inbox.
 
-use crate::change::edits::reading::editable::{Editable, tables};
-use crate::change::edits::reading::facts::WriteKind;
+use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::tables::Table;
 use crate::change::edits::reading::words::lookup_condition;
 use crate::language::outline::{Block, Splice, Word, Words};
 
 /// Adds the consumer to the key of an inbox that several consumers share.
 pub fn key_by_consumer(editable: &Editable<'_>) -> Vec<String> {
-    let shared = editable
-        .declared("database")
-        .flat_map(tables)
-        .filter(|(name, _)| is_shared(editable, name));
-    editable.texts(shared.filter_map(|(name, declaration)| keyed_by_consumer(editable, name, declaration)))
+    let shared = editable.tables().filter(|table| is_shared(editable, table));
+    editable.texts(shared.filter_map(|table| keyed_by_consumer(editable, &table)))
 }
 
-/// True if several blocks insert into a table, apart from the inputs.
-fn is_shared(editable: &Editable<'_>, name: &str) -> bool {
-    let program = &editable.scenario.program;
-    let steps = editable
-        .facts
-        .iter()
-        .filter(|block| !block.is_input())
-        .flat_map(|block| &block.steps);
-    let mut inserts = steps.filter(|step| {
-        step.tables_with(WriteKind::Insert)
-            .into_iter()
-            .any(|table| program.short_relation_name(table) == name)
-    });
+/// True if several lines insert into a table, in different blocks that are no inputs.
+fn is_shared(editable: &Editable<'_>, table: &Table<'_>) -> bool {
+    let blocks = editable.design.blocks.iter().filter(|block| !block.is_input());
+    let mut inserts = blocks
+        .flat_map(|block| &block.steps)
+        .filter(|step| step.inserts_into(table.relation));
     let Some(first) = inserts
         .next()
         .and_then(|step| editable.path_to(step.line).get(1).copied())
@@ -36,9 +26,9 @@ fn is_shared(editable: &Editable<'_>, name: &str) -> bool {
     inserts.any(|step| !(first.line..=first.last_line).contains(&step.line))
 }
 
-fn keyed_by_consumer(editable: &Editable<'_>, name: &str, declaration: &Block<'_>) -> Option<Vec<Splice>> {
-    let columns = declaration.words.inside()?.items();
-    if columns.iter().any(|column| column.begins("consumer")) {
+fn keyed_by_consumer(editable: &Editable<'_>, table: &Table<'_>) -> Option<Vec<Splice>> {
+    let (columns, name) = (table.items(), &table.schema.name);
+    if table.schema.column("consumer").is_some() {
         return Some(vec![widened_key(&columns)?]);
     }
 

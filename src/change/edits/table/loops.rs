@@ -2,14 +2,14 @@
 
 use crate::change::edits::reading::consumer::Consumer;
 use crate::change::edits::reading::editable::{Editable, free};
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::reading::message_ids::identity;
-use crate::change::edits::reading::words::{action, does, encloses, is_about, lines_of, located, statements, table};
+use crate::change::edits::reading::words::{action, does, encloses, is_about, lines_of, located, statements};
 use crate::change::edits::writing::blocks::{indented, replaced};
 use crate::change::edits::writing::borders::flattened;
 use crate::change::edits::writing::inbox_lines::consumer_name;
 use crate::change::edits::writing::inbox_lines::{inbox_insert, inbox_table};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
+use crate::model::program::design::{BlockFacts, StepFacts};
 
 /// Failures after which a row is parked. The message `edit-clause` and docs/change-a-design.md repeat the number.
 const FAILURES_MAX: u32 = 5;
@@ -60,7 +60,7 @@ pub fn inbox_for_each(editable: &Editable<'_>) -> Vec<String> {
 fn with_inbox(editable: &Editable<'_>, body: &Body<'_>, key: &str) -> Option<Vec<Splice>> {
     let lines = editable.pass_of(body.trigger);
     let database = editable.database_of_work(body).filter(|_| body.database().is_some())?;
-    let (inbox, declaration) = inbox_table(editable, body, database)?;
+    let (inbox, declaration) = inbox_table(editable, body, database);
     if lines.iter().any(|line| is_about(action(line), &inbox)) {
         return None;
     }
@@ -170,12 +170,13 @@ fn with_parking(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>>
     let mark = body.statements.iter().rposition(|statement| {
         statement.kind == StatementKind::Write && editable.block_runs(statement.block, StepFacts::changes_rows)
     })?;
-    let words = action(editable.unwrapped(body.statements[mark].block));
-    let (name, row) = (table(words)?, words.behind("where")?);
+    let marking = editable.unwrapped(body.statements[mark].block);
+    let (table, row) = (editable.table_at(marking)?, action(marking).behind("where")?);
+    let name = table.name();
     let pass = editable.pass_of(body.trigger);
     let (later, select) = pass.iter().enumerate().find_map(|(index, line)| {
         let words = &line.words[line.words.locate("select")?.start..];
-        is_about(words, name).then_some((&pass[index + 1..], words))
+        is_about(words, &table.schema.name).then_some((&pass[index + 1..], words))
     })?;
     // A cursor is one row for all items: the next item would move it past the one that failed.
     if !row.has(":") || editable.code(select).contains(&editable.code(row)) {
@@ -186,7 +187,7 @@ fn with_parking(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>>
         !statement.block.is("keep") && after_select.any(|line| has_effect_or_fails(editable, line))
     };
     let work = &body.statements[body.statements[..mark].iter().position(is_work)?..=mark];
-    let (column, added) = editable.with_column(name, "failures", "int not null default 0")?;
+    let (column, added) = editable.with_column(table, "failures", "int not null default 0")?;
     let count = format!("update {name} set {column} = {column} + 1 where {}", editable.code(row));
     let mut splices = beside_handler(editable, body, &count)
         .filter(|_| !work.iter().any(ends_with_fail))

@@ -5,11 +5,11 @@
 
 use crate::base::value::{Millis, Value};
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::{StepFacts, WriteKind};
 use crate::change::edits::reading::words::{lines_of, mentions, resolved, variable};
 use crate::change::edits::writing::borders::unindented;
 use crate::language::outline::{Block, Splice, Statement, StatementKind, Word, Words, statements};
 use crate::model::expression::Expr;
+use crate::model::program::design::{StepFacts, WriteKind};
 use crate::model::program::{Relation, TriggerKind};
 
 pub(super) const MINUTE: Millis = 60_000;
@@ -234,7 +234,7 @@ fn asks_for_age<'e>(editable: &Editable<'_>, line: &'e Block<'e>, lines: &[&'e B
 
 /// True if a step updates rows that a worker updates too, or deletes the lock rows of one. A mere cleanup does neither.
 fn ends_claim(editable: &Editable<'_>, step: &StepFacts<'_>) -> bool {
-    editable.facts.iter().any(|worker| {
+    editable.design.blocks.iter().any(|worker| {
         let does = |kind: WriteKind, table: &Relation| {
             let mut others = worker.steps.iter().filter(|other| other.line != step.line);
             others.any(|other| other.tables_with(kind).contains(table))

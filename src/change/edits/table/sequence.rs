@@ -1,8 +1,8 @@
 //! Edits that move a statement within its block.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::language::outline::{Body, Statement, StatementKind};
+use crate::model::program::design::StepFacts;
 use std::ops::Range;
 
 /// Lines, and the place where they go.

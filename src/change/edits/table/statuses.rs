@@ -2,11 +2,11 @@
 
 use crate::base::value::Name;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::reading::outbox::outboxes;
 use crate::change::edits::reading::statuses::{column_name, histories, known_statuses, quoted, text_of};
 use crate::change::edits::reading::words::{action, assignments};
 use crate::language::outline::{Block, Splice, Words};
+use crate::model::program::design::{BlockFacts, StepFacts};
 use crate::model::program::{Relation, is_status};
 
 /// An update that sets a column to a text, or a column such as `status` to a variable.
@@ -60,7 +60,8 @@ pub fn in_handler(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
 fn status_updates<'s, 'p>(editable: &'s Editable<'p>) -> Vec<StatusUpdate<'s, 'p>> {
     let mut updates = Vec::new();
     let blocks = editable
-        .facts
+        .design
+        .blocks
         .iter()
         .filter(|block| block.receives() || block.is_called_again());
     let steps = blocks.flat_map(|block| block.steps.iter().map(move |step| (block, step)));
@@ -84,7 +85,7 @@ fn status_updates<'s, 'p>(editable: &'s Editable<'p>) -> Vec<StatusUpdate<'s, 'p
 /// `None` for an update that asks for the status already, or has none to ask for.
 fn guard(editable: &Editable<'_>, update: &StatusUpdate<'_, '_>, orders: &[Vec<&Name>]) -> Option<Splice> {
     let (table, column) = update.place;
-    let words = Some(action(editable.path_to(update.step.line).pop()?)).filter(|words| words.begins("update"))?;
+    let words = Some(action(editable.block_at(update.step.line)?)).filter(|words| words.begins("update"))?;
     let filter = words
         .behind("where")
         .filter(|filter| !filter.has("or") && !update.step.asks_for_column(table, column))?;

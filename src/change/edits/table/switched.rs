@@ -71,7 +71,7 @@ pub fn mark_after_sending(editable: &Editable<'_>) -> Vec<String> {
 pub fn mark_before_sending(editable: &Editable<'_>) -> Vec<String> {
     let mut texts = set_to(editable, SwitchKind::Mark, BEFORE);
     for outbox in outboxes(editable) {
-        let is_mark = |line: &&Block<'_>| editable.changes_rows_of(line, outbox.name);
+        let is_mark = |line: &&Block<'_>| editable.changes_rows_of(line, &outbox.table.schema.name);
         let Some(mark) = outbox.relay().trigger.descendants().into_iter().rfind(is_mark) else {
             continue;
         };

@@ -5,7 +5,6 @@ use super::loops::inbox_for_each;
 use crate::change::edits::outbox::{direct_requests, stored, stored_with_all_work};
 use crate::change::edits::reading::consumer::Consumer;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::change::edits::reading::handler::Handler;
 use crate::change::edits::reading::relay::relays;
 use crate::change::edits::reading::words::{does, encloses};
@@ -17,6 +16,7 @@ use crate::change::edits::writing::one_transaction::enclosed;
 use crate::change::edits::writing::work_ids::with_id_known;
 use crate::language::outline::{Block, Words};
 use crate::model::expression::Expr;
+use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::{AssignTarget, EffectCount, Instruction, Pc, PromiseKind, Relation};
 use crate::model::sql::Statement;
 
@@ -25,7 +25,7 @@ pub fn outbox(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     // A call beside nothing but an inbox entry only needs its key.
     let has_news = |block: &BlockFacts<'_>| {
         let mut steps = block.steps.iter();
-        steps.any(|step| step.publishes() || step.writes() && !block.is_inbox_entry(step))
+        steps.any(|step| step.publishes() || step.writes() && !step.is_inbox_entry())
     };
     if !editable.facts_of(trigger).is_some_and(has_news) {
         return Vec::new();
@@ -203,7 +203,7 @@ fn is_idempotent(editable: &Editable<'_>, block: &BlockFacts<'_>) -> bool {
         !counts.is_empty() && counts.iter().all(|count| *count == EffectCount::AtLeastOne)
     };
     let matters = |step: &&StepFacts<'_>| {
-        !can_be_repeated(step, block, &editable.facts) && !step.targets().into_iter().all(allows_repeats)
+        !can_be_repeated(step, block, &editable.design.blocks) && !step.targets().into_iter().all(allows_repeats)
     };
     let others = Vec::from_iter(block.steps.iter().filter(matters));
     let guards_others = |(branch, instruction): (Pc, &Instruction)| {

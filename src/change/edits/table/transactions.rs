@@ -1,11 +1,11 @@
 //! Edits that widen a transaction.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::reading::words::{action, does, lines_of, name, whole_action};
 use crate::change::edits::writing::borders::{flattened, moved_beside};
 use crate::language::outline::{Body, Splice, Statement, StatementKind, Words};
 use crate::language::parse_if_valid;
+use crate::model::program::design::{BlockFacts, StepFacts};
 
 /// Merges separately committed statements into one transaction.
 pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {

@@ -1,11 +1,11 @@
 //! The edit that lets the database refuse the second row where a service looks for a row and then inserts it (check-then-act).
 
-use crate::change::edits::reading::editable::{Editable, name_before_columns, on_database, tables};
-use crate::change::edits::reading::facts::{StepFacts, WriteKind};
+use crate::change::edits::reading::editable::{Editable, on_database};
+use crate::change::edits::reading::tables::Table;
 use crate::change::edits::reading::words::lookup_condition;
 use crate::change::edits::writing::inbox_lines::on_duplicate;
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
-use crate::model::program::Relation;
+use crate::model::program::design::{StepFacts, WriteKind};
 
 pub fn unique_index(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
@@ -22,11 +22,10 @@ struct CheckedInsert<'e> {
     editable: &'e Editable<'e>,
     body: &'e Body<'e>,
     line: &'e Block<'e>,
-    table: &'e str,
-    relation: Relation,
+    table: Table<'e>,
     /// The `where` clause of the select that checks for the row. Empty without such a select.
     condition: &'e [Word<'e>],
-    key: Vec<&'e str>,
+    key: Vec<Word<'e>>,
     /// It has `on conflict` or `on duplicate`.
     is_handled: bool,
 }
@@ -35,8 +34,7 @@ impl<'e> CheckedInsert<'e> {
     fn of(editable: &'e Editable<'e>, body: &'e Body<'e>, statement: &Statement<'e>) -> Option<CheckedInsert<'e>> {
         let (line, words) = (statement.block, statement.main_part());
         let step = editable.steps_at(line).next()?;
-        let relation = *step.tables_with(WriteKind::Insert).first()?;
-        let table = name_before_columns(words)?;
+        let table = editable.table(*step.tables_with(WriteKind::Insert).first()?)?;
         let is_handled = step.statement()?.ignores_conflict()
             || statement.handlers.iter().any(|handler| handler.words.has("duplicate"))
             || editable.facts_of(line)?.on_duplicate(step.pc).is_some();
@@ -44,8 +42,8 @@ impl<'e> CheckedInsert<'e> {
         let lookup = editable
             .pass_of(line)
             .into_iter()
-            .find_map(|other| lookup_condition(&other.words, table));
-        let columns = Vec::from_iter(words.inside()?.items().iter().map(|column| column[0].text));
+            .find_map(|other| lookup_condition(&other.words, &table.schema.name));
+        let columns = Vec::from_iter(words.inside()?.items().iter().map(|column| column[0]));
         let key = match lookup {
             Some(condition) => key_of_lookup(condition, columns)?,
             None if is_handled => columns,
@@ -56,7 +54,6 @@ impl<'e> CheckedInsert<'e> {
             body,
             line,
             table,
-            relation,
             condition: lookup.unwrap_or_default(),
             key,
             is_handled,
@@ -77,7 +74,7 @@ impl<'e> CheckedInsert<'e> {
         if pass
             .steps
             .iter()
-            .any(|step| step.tables_with(WriteKind::Update).contains(&self.relation))
+            .any(|step| step.tables_with(WriteKind::Update).contains(&self.table.relation))
         {
             return pass.receives().then_some(splices);
         }
@@ -85,37 +82,26 @@ impl<'e> CheckedInsert<'e> {
         Some(splices)
     }
 
-    fn column_name(&self, column: u16) -> &str {
-        let schema = self.editable.scenario.program.table_schema(self.relation);
-        schema.map_or("", |schema| &schema.names[usize::from(column)])
+    fn is_in_key(&self, column: u16) -> bool {
+        let name = &self.table.schema.names[usize::from(column)];
+        self.key.iter().any(|word| word.is(name))
     }
 
     fn has_index(&self) -> bool {
-        let schema = self.editable.scenario.program.table_schema(self.relation);
-        let mut indexes = schema.into_iter().flat_map(|schema| &schema.uniques);
-        indexes.any(|index| {
-            index
-                .columns
-                .iter()
-                .all(|column| self.key.contains(&self.column_name(*column)))
-        })
+        let mut indexes = self.table.schema.uniques.iter();
+        indexes.any(|index| index.columns.iter().all(|column| self.is_in_key(*column)))
     }
 
     fn index(&self) -> Option<Splice> {
-        let database = self.editable.database_at(self.line)?;
-        let key = self.key.join(", ");
+        let key = Vec::from_iter(self.key.iter().map(|column| column.text)).join(", ");
         if let Some(state) = self.wanted_state() {
-            let partial = format!(
-                "create unique index on {} ({key}) where {}",
-                self.table,
-                self.editable.code(state)
-            );
-            return self.editable.with_table(database, &partial);
+            let (table, state) = (self.table.name(), self.editable.code(state));
+            let partial = format!("create unique index on {table} ({key}) where {state}");
+            return Some(self.editable.with_table(self.table.database, &partial));
         }
-        let (_, declaration) = tables(database).find(|(name, _)| *name == self.table)?;
         Some(
             self.editable
-                .appended(declaration.words.inside()?, &format!(", unique ({key})")),
+                .appended(self.table.items().last()?, &format!(", unique ({key})")),
         )
     }
 
@@ -125,14 +111,14 @@ impl<'e> CheckedInsert<'e> {
             .condition
             .windows(3)
             .filter(|test| test[1].is("=") && !test[2].is(":"));
-        tests.find(|test| self.key.contains(&test[0].text) && self.is_updated(test[0].text))
+        tests.find(|test| self.is_updated_key(test[0].name()))
     }
 
-    fn is_updated(&self, name: &str) -> bool {
-        let steps = self.editable.facts.iter().flat_map(|block| &block.steps);
-        steps
-            .flat_map(StepFacts::assignments)
-            .any(|(table, column, _)| table == self.relation && self.column_name(column) == name)
+    fn is_updated_key(&self, name: &str) -> bool {
+        let mut assignments = self.editable.design.steps().flat_map(StepFacts::assignments);
+        assignments.any(|(table, column, _)| {
+            table == self.table.relation && self.table.schema.column(name) == Some(column) && self.is_in_key(column)
+        })
     }
 
     fn handler(&self) -> Splice {
@@ -143,14 +129,14 @@ impl<'e> CheckedInsert<'e> {
         self.editable.new_lines(
             lines.end,
             lines.start,
-            &on_duplicate(self.editable, self.body, self.table, rollback),
+            &on_duplicate(self.editable, self.body, &self.table.schema.name, rollback),
         )
     }
 }
 
 /// The inserted columns that a look-up compares. `None` if it asks for more, such as a job that has not ended: these are then no key.
-fn key_of_lookup<'w>(condition: &[Word<'_>], mut columns: Vec<&'w str>) -> Option<Vec<&'w str>> {
-    columns.retain(|column| condition.has(&format!("{column} =")));
+fn key_of_lookup<'w>(condition: &[Word<'_>], mut columns: Vec<Word<'w>>) -> Option<Vec<Word<'w>>> {
+    columns.retain(|column| condition.has(&format!("{} =", column.text)));
     let tests = condition.split(|word| word.is("and")).count();
     (tests <= columns.len() && !condition.has("or")).then_some(columns)
 }

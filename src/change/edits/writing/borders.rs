@@ -2,11 +2,11 @@
 
 use crate::base::sorting::SharedSort;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts};
 use crate::change::edits::reading::words::{does, is_inline, located, split_handler};
 use crate::language::outline::{Block, Body, Splice, Statement, Words};
 use crate::language::parse_if_valid;
 use crate::model::program::control_flow::Transactions;
+use crate::model::program::design::{BlockFacts, Design, StepFacts};
 use crate::model::program::{Party, Scenario};
 
 /// The block in which each `try` with a border or an `ack` is replaced by its statements; with `into_methods` also such a method.
@@ -118,7 +118,7 @@ pub fn nests_transactions(original: &Editable<'_>, text: &str) -> bool {
     let mut methods = original.service_blocks().filter_map(|line| original.method_of(line));
     methods.any(|method| original.block_runs(method, StepFacts::begins))
         && parse_if_valid(text)
-            .is_some_and(|edited| nested_begins(&BlockFacts::all(&edited)) > nested_begins(&original.facts))
+            .is_some_and(|edited| nested_begins(&Design::of(&edited).blocks) > nested_begins(&original.design.blocks))
 }
 
 fn nested_begins(blocks: &[BlockFacts<'_>]) -> usize {
@@ -151,7 +151,7 @@ fn is_in_changed_pass(original: &Editable<'_>, edited: &Editable<'_>, line: &Blo
     let Some(pass) = edited.facts_of(line) else {
         return false;
     };
-    !original.facts.iter().any(|old| {
+    !original.design.blocks.iter().any(|old| {
         let [before, after] = [old, pass].map(|block| block.steps.iter().map(StepFacts::is_border));
         old.service.name == pass.service.name && old.block.trigger == pass.block.trigger && before.eq(after)
     })

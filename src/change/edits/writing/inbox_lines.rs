@@ -1,24 +1,34 @@
 //! The lines that store the id of a message, and end the pass for a known one.
 
-use crate::change::edits::reading::editable::{Editable, tables};
+use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::tables::Table;
 use crate::change::edits::reading::words::{action, does, lookup_condition, name};
 use crate::language::outline::{Block, Body, Splice, WordKind};
+use crate::model::expression::SqlType;
 
 pub const INBOX_COLUMNS: &str = "(consumer text, message_id text, unique (consumer, message_id))";
 
-/// The name of the database's inbox, and its declaration if it is new.
-pub fn inbox_table(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>) -> Option<(String, Option<Splice>)> {
-    let known = tables(database).find(|(_, table)| editable.code(&table.words).ends_with(INBOX_COLUMNS));
-    if let Some((name, _)) = known {
-        return Some((name.to_owned(), None));
-    }
-    let name = editable.free_table(body, database, "inbox");
-    let declaration = editable.with_table(database, &format!("table {name} {INBOX_COLUMNS}"))?;
-    Some((name, Some(declaration)))
+/// True for a table that has just [`INBOX_COLUMNS`], however they are spelt. It can take the insert of a further consumer.
+pub fn has_inbox_columns(table: &Table<'_>) -> bool {
+    let schema = table.schema;
+    let has_key = matches!(&schema.uniques[..], [key] if key.columns.len() == 2);
+    let is_text = |name| {
+        schema
+            .column(name)
+            .is_some_and(|column| schema.columns[usize::from(column)].kind == SqlType::Text)
+    };
+    has_key && schema.columns.len() == 2 && is_text("consumer") && is_text("message_id")
 }
 
-/// The column list of the insert into a new inbox. Other code recognises that insert by this text.
-pub const INBOX_INSERT: &str = "(consumer, message_id) values";
+/// The name of the database's inbox, and its declaration if it is new.
+pub fn inbox_table(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>) -> (String, Option<Splice>) {
+    if let Some(known) = editable.tables_in(database).find(has_inbox_columns) {
+        return (known.name(), None);
+    }
+    let name = editable.free_table(body, database, "inbox");
+    let declaration = editable.with_table(database, &format!("table {name} {INBOX_COLUMNS}"));
+    (name, Some(declaration))
+}
 
 /// The name under which a block stores its ids: that of its service and, if that has several inputs, its queue or handler.
 /// Messages of different queues can have the same id.
@@ -37,13 +47,7 @@ pub fn consumer_name(editable: &Editable<'_>, body: &Body<'_>) -> Option<String>
 }
 
 pub fn inbox_insert(table: &str, consumer: &str, key: &str) -> String {
-    format!("insert into {table} {INBOX_INSERT} ('{consumer}', :{key}::text)")
-}
-
-/// The field of a message, or the argument of a handler, that the insert of [`inbox_insert`] in this line stores.
-pub fn stored_field(line: &str) -> Option<&str> {
-    let (_, values) = line.split_once(INBOX_INSERT)?;
-    values.split_once("::text")?.0.rsplit(['.', ':']).next()
+    format!("insert into {table} (consumer, message_id) values ('{consumer}', :{key}::text)")
 }
 
 /// The statement that ends a pass whose work is already done.

@@ -6,9 +6,9 @@
 use super::blocks::with_block;
 use super::borders::unindented;
 use crate::change::edits::reading::editable::{Editable, on_database};
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::{action, does, exits, is_inline, leaves_pass, lines_of};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words, statements};
+use crate::model::program::design::StepFacts;
 
 struct Work<'w, 'd> {
     editable: &'d Editable<'d>,

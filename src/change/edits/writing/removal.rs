@@ -1,6 +1,7 @@
 //! Takes statements out of a text, and with them a table that nothing else uses.
 
-use crate::change::edits::reading::editable::{Editable, tables};
+use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::tables::Table;
 use crate::change::edits::reading::words::mentions;
 use crate::language::outline::{Block, Splice, Words};
 use std::ops::Range;
@@ -39,8 +40,8 @@ impl<'d> Removal<'d> {
 
     /// Removes the head of a block; its statements take its place.
     pub fn unwrap(&mut self, block: &Block<'_>) -> Option<()> {
-        let indentation = |block: &Block<'_>| block.words.span().start - self.editable.line_start(block.line);
-        let by = indentation(block.children.first()?).checked_sub(indentation(block))?;
+        let depth = self.editable.indentation(block.children.first()?);
+        let by = depth.checked_sub(self.editable.indentation(block))?;
         let (lines, inner) = (self.editable.lines(block), self.editable.line_start(block.line + 1));
         self.outdents.push((inner..lines.end, by));
         self.cut(lines.start..inner);
@@ -57,22 +58,19 @@ impl<'d> Removal<'d> {
     }
 
     /// Removes a table if the remaining text does not use it, with the `waiting in` lines and the sentences that speak of it.
-    pub fn cut_table(&mut self, database: &Block<'_>, name: &str) {
-        let editable = self.editable;
+    pub fn cut_table(&mut self, table: Table<'_>) {
+        let (editable, database, name) = (self.editable, table.database, &*table.schema.name);
         let word = name.to_lowercase();
         let speaks_of_it = |sentence: &&Block<'_>| editable.code(&sentence.words).to_lowercase().contains(&word);
         let sentences = editable.declared("promise").flat_map(Block::sentences);
         self.cuts
             .extend(sentences.filter(speaks_of_it).map(|sentence| editable.lines(sentence)));
-        let Some((_, table)) = tables(database).find(|(table, _)| table.eq_ignore_ascii_case(name)) else {
-            return;
-        };
         let set = format!("waiting in {} . {name}", database.name());
         let mut gone: Vec<&Block<'_>> = editable
             .members("promise", "waiting")
             .filter(|member| member.words.begins(&set))
             .collect();
-        gone.push(table);
+        gone.push(table.declaration);
         let is_gone = |block: &Block<'_>| self.is_cut(block) || gone.iter().any(|other| other.line == block.line);
         // Other databases can have a table of the same name.
         let is_about_it = |owner: &Block<'_>, line: &Block<'_>| match owner.is("service") {
@@ -83,7 +81,7 @@ impl<'d> Removal<'d> {
             let mut lines = owner.descendants().into_iter();
             lines.any(|line| mentions(&line.words, name) && is_about_it(owner, line) && !is_gone(line))
         });
-        if !is_used && tables(database).count() > 1 && !is_set_aside(editable.text, name) {
+        if !is_used && editable.tables_in(database).count() > 1 && !is_set_aside(editable.text, name) {
             self.cuts.extend(gone.iter().map(|block| editable.lines(block)));
         }
     }

@@ -1,12 +1,12 @@
 //! Passes an id to a receiver or handler that gets no value which identifies its work.
 
 use crate::change::edits::reading::editable::{Editable, free};
-use crate::change::edits::reading::facts::BlockFacts;
 use crate::change::edits::reading::message_ids::{gets_work_id, is_for_each_entry};
 use crate::change::edits::reading::requests::{calls_of_handler, publishes};
 use crate::change::edits::reading::words::{action, name, with_last_item};
 use crate::change::edits::reading::work_id::work_id_at;
 use crate::language::outline::{Block, Splice, Word, Words};
+use crate::model::program::design::BlockFacts;
 
 /// The text in which a receiver or handler gets such a value. `None` if it has none, and a sender has none to give.
 pub fn with_id_known(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {

@@ -1,7 +1,8 @@
 //! The arrows between the lines of cards. Each points the way that the work takes.
 
 use super::lines::{Card, CardLine, LineId, find, of_input};
-use crate::export::picture::wires::{Wire, WireTarget, source, targets};
+use crate::export::picture::wires::{Wire, WireTarget, targets};
+use crate::model::program::design::Design;
 use crate::model::program::inputs::ServiceInput;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Destination, Program, Relation, Request, TriggerKind};
@@ -28,7 +29,8 @@ pub struct Arrow {
     pub wires: Vec<usize>,
 }
 
-pub fn all(program: &Program, wires: &[Wire], cards: &[Card]) -> Vec<Arrow> {
+pub fn all(design: &Design<'_>, wires: &[Wire], cards: &[Card]) -> Vec<Arrow> {
+    let program = &*design.scenario.program;
     let mut finder = ArrowFinder {
         program,
         wires,
@@ -38,11 +40,14 @@ pub fn all(program: &Program, wires: &[Wire], cards: &[Card]) -> Vec<Arrow> {
     for service in 0..program.services.len() as u16 {
         for (number, input) in ServiceInput::all(program, service).iter().enumerate() {
             let line = of_input(cards, service, number);
-            for block in &input.blocks {
-                finder.add_delivery(*block, line);
-                block
-                    .steps(program)
-                    .for_each(|(.., request)| finder.add_request(service, request, line));
+            for facts in design
+                .blocks_of(service)
+                .filter(|facts| input.blocks.contains(&facts.block))
+            {
+                finder.add_delivery(facts.block, facts.source(), line);
+                for step in &facts.steps {
+                    finder.add_request(service, step.request, line);
+                }
             }
         }
     }
@@ -109,8 +114,8 @@ impl ArrowFinder<'_> {
         }
     }
 
-    fn add_delivery(&mut self, block: TriggerBlock, line: Option<LineId>) {
-        let Some(source) = source(self.program, block).map(WireTarget::Relation) else {
+    fn add_delivery(&mut self, block: TriggerBlock, source: Option<Relation>, line: Option<LineId>) {
+        let Some(source) = source.map(WireTarget::Relation) else {
             return;
         };
         let from = self.line_of_group(block).or_else(|| self.line_of(source));

@@ -338,9 +338,7 @@ impl RelationMeasure<'_, '_> {
 
     /// An outbox, an inbox, an outside party and whatever a promise is about never fold to their name.
     fn kept_rows(&mut self) {
-        let name = self.name.to_lowercase();
-        let is_kept = name.contains("outbox")
-            || name.contains("inbox")
+        let is_kept = self.wiring.inboxes_and_outboxes.contains(&self.relation)
             || matches!(self.relation, Relation::Outside(_))
             || self.room.breaches > 0
             || self.is_promised();

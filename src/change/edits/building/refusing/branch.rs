@@ -3,7 +3,6 @@
 use crate::change::edits::building::flow::{Flow, line_of};
 use crate::change::edits::building::refusal::Refusal;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::change::edits::reading::words::lines_of;
 use crate::change::edits::writing::blocks::{indented, replaced};
 use crate::change::edits::writing::removal::Removal;
@@ -41,11 +40,10 @@ pub(super) fn with_branch(
 }
 
 fn is_frame(editable: &Editable<'_>, line: &Block<'_>) -> bool {
-    let is_inbox_entry = |step: &StepFacts<'_>| editable.facts_of(line).is_some_and(|facts| facts.is_inbox_entry(step));
     line.is("keep")
         || editable
             .steps_at(line)
-            .any(|step| step.is_border() || step.answers() || is_inbox_entry(step))
+            .any(|step| step.is_border() || step.answers() || step.is_inbox_entry())
 }
 
 fn has_effect(editable: &Editable<'_>, statement: &Statement<'_>) -> bool {

@@ -219,7 +219,7 @@ pub(super) fn limits_messages(promise: &Promise, queue: u16) -> bool {
 
 fn accesses(editable: &Editable<'_>) -> Vec<Access> {
     let mut accesses = Vec::new();
-    for facts in &editable.facts {
+    for facts in &editable.design.blocks {
         let service = facts.block.service;
         let mut add = |relations: Vec<Relation>, writes| {
             accesses.extend(relations.into_iter().map(|relation| Access {

@@ -7,9 +7,9 @@ use super::extent::Obstacle;
 use crate::change::edits::building::flow::{Flow, line_of};
 use crate::change::edits::building::refusal::Refusal;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::language::outline::Words;
 use crate::language::parse_if_valid;
+use crate::model::program::design::StepFacts;
 use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
 use crate::model::program::routes::TriggerBlock;
@@ -130,12 +130,12 @@ fn only_sets_status(editable: &Editable<'_>, block: TriggerBlock) -> bool {
         [(table, column, _)] => program.status_column(table).is_some_and(|(status, _)| status == column),
         _ => false,
     };
-    let mut facts = editable.facts.iter().filter(|facts| facts.block == block);
+    let mut facts = editable.design.blocks.iter().filter(|facts| facts.block == block);
     ServiceInput::all(program, block.service).len() > 1
         && facts.all(|facts| {
             facts
                 .steps
                 .iter()
-                .all(|step| !step.has_effect() || sets_status(step) || facts.is_inbox_entry(step))
+                .all(|step| !step.has_effect() || sets_status(step) || step.is_inbox_entry())
         })
 }

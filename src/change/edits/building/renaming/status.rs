@@ -31,7 +31,8 @@ pub(crate) fn statuses_of(text: &str, scenario: &Scenario, part: Part, input: us
         _ => Vec::new(),
     };
     let blocks = editable
-        .facts
+        .design
+        .blocks
         .iter()
         .filter(|facts| inputs.iter().any(|input| input.blocks.contains(&facts.block)));
     for step in blocks.flat_map(|facts| &facts.steps) {

@@ -2,10 +2,10 @@
 
 use super::moves::EditedBlock;
 use crate::base::value::Value;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::model::expression::{Expr, Operator};
 use crate::model::program::Relation;
 use crate::model::program::conditions::{asks_for, compares_time, visit_conditions};
+use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 
 /// The rows that a sweeper takes out of a state after some time.
 #[derive(PartialEq)]

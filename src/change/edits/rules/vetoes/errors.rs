@@ -1,8 +1,8 @@
 //! Failures that end too much of a pass, or that an acknowledgement hides.
 
 use super::moves::EditedBlock;
-use crate::change::edits::reading::facts::StepFacts;
 use crate::model::expression::{ErrorClass, Expr};
+use crate::model::program::design::StepFacts;
 use crate::model::program::{Instruction, Pc, TriggerKind};
 
 /// A message that fails at one of its entries would never get to the others, and a `repeat` is the author's own retry.

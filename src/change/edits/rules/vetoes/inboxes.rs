@@ -1,26 +1,19 @@
 //! Inboxes and keys that take new work for a duplicate.
 
 use crate::base::value::Name;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind, operands};
-use crate::model::expression::{ErrorClass, Expr, Operator};
+use crate::model::expression::{ErrorClass, Operator};
+use crate::model::program::design::{BlockFacts, StepFacts, WriteKind, operands};
 use crate::model::program::value_flow::WorkIds;
 use crate::model::program::{Instruction, Relation, Request, TriggerKind};
 use crate::model::sql::Statement;
 use std::cell::LazyCell;
-
-/// True for an insert into a table with the columns that the edit *inbox* writes.
-pub(super) fn is_inbox(step: &StepFacts<'_>, block: &BlockFacts<'_>) -> bool {
-    let tables = step.tables_with(WriteKind::Insert).into_iter();
-    let mut schemas = tables.filter_map(|table| block.scenario.program.table_schema(table));
-    schemas.any(|schema| schema.names.iter().map(|name| &**name).eq(["consumer", "message_id"]))
-}
 
 /// The receiver publishes to its own queue, and that retry would be taken for a duplicate.
 pub(super) fn drops_retry<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
     let TriggerKind::Receive { queue, .. } = block.kind else {
         return false;
     };
-    is_inbox(step, block)
+    step.is_inbox_entry()
         && block
             .steps
             .iter()
@@ -31,9 +24,7 @@ pub(super) fn drops_retry<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &
 pub(super) fn keys_of_other_work(blocks: &[BlockFacts<'_>]) -> usize {
     let ids = LazyCell::new(|| WorkIds::of(blocks[0].scenario));
     let is_shared = |step: &StepFacts<'_>, block: &BlockFacts<'_>| match step.request {
-        Request::Sql { parameters, .. } if is_inbox(step, block) => {
-            !ids.are_in_values(block.block.service, &Vec::from_iter(parameters))
-        }
+        Request::Sql { .. } if step.is_inbox_entry() => !ids.are_in_values(block.block.service, &step.stored_ids()),
         Request::CallOutside { outside, fields } => {
             let record = &block.scenario.program.outsides[usize::from(*outside)].record;
             record.uniques.first().is_some_and(|key| {
@@ -54,14 +45,8 @@ pub(super) fn keys_of_other_work(blocks: &[BlockFacts<'_>]) -> usize {
 
 /// A handler stores the argument by which it finds its row. Different requests about that row share it.
 pub(super) fn stores_no_id<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
-    let Some(field) = step
-        .parameter(&Expr::Parameter(0))
-        .filter(|_| is_inbox(step, block))
-        .and_then(|value| block.name_of(value))
-    else {
-        return false;
-    };
-    block.is_handler() && finds_row_by(block, field)
+    let mut fields = step.stored_ids().into_iter().filter_map(|id| block.name_of(id));
+    block.is_handler() && fields.next().is_some_and(|field| finds_row_by(block, field))
 }
 
 fn finds_row_by(block: &BlockFacts<'_>, field: &Name) -> bool {
@@ -81,7 +66,7 @@ fn finds_row_by(block: &BlockFacts<'_>, field: &Name) -> bool {
 
 /// It is committed before some of the work, or although the pass fails. The next delivery is then skipped.
 pub(super) fn is_committed_before_work<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
-    if !is_inbox(step, block) {
+    if !step.is_inbox_entry() {
         return false;
     }
 

@@ -2,8 +2,8 @@
 
 use super::moves::EditedBlock;
 use crate::base::value::Value;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind, operands};
 use crate::model::expression::{Aggregate, Expr, Operator};
+use crate::model::program::design::{BlockFacts, StepFacts, WriteKind, operands};
 use crate::model::program::{Instruction, Pc, Relation};
 use crate::model::sql::Statement;
 

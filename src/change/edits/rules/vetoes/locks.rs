@@ -1,7 +1,7 @@
 //! Locks that keep nobody out.
 
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::Relation;
+use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 use crate::model::sql::Statement;
 
 /// Outside a transaction, a lock ends with its select.

@@ -1,7 +1,7 @@
 //! Statements that run under other conditions, or in another order, than their author wrote.
 
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::language::outline::{Block, Outline};
+use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Instruction, Pc, Request};
 use std::collections::BTreeMap;

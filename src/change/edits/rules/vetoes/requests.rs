@@ -1,9 +1,9 @@
 //! Messages that come too early, and requests that must not move to a relay.
 
 use crate::base::value::Value;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::model::expression::Expr;
 use crate::model::program::conditions::condition_columns;
+use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Instruction, TriggerKind};
 
@@ -34,7 +34,7 @@ fn is_news_of<'p>(request: &StepFacts<'p>, write: &StepFacts<'p>, block: &BlockF
             .transaction()
             .is_some_and(|open| request.transactions.contains(&open));
     let inserted = write.tables_with(WriteKind::Insert);
-    if !shares_transaction || !write.is_usual || block.is_inbox_entry(write) {
+    if !shares_transaction || !write.is_usual || write.is_inbox_entry() {
         return false;
     }
     request.publishes() && !block.fetches_rows()

@@ -4,11 +4,11 @@ use crate::base::fact::Change;
 use crate::base::value::{Name, Value};
 use crate::change::edits::design::candidate::Candidate;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::facts::BlockFacts;
 use crate::change::edits::reading::outbox::outboxes;
 use crate::change::edits::table::EditTrait;
 use crate::engine::simulation::trace::Ended;
 use crate::model::program::FindingKind::{Duplicate, Lost, OutOfOrder, WrongValue};
+use crate::model::program::design::Design;
 use crate::model::program::{FaultKind, Program, Relation, Request, Service};
 use crate::search::{EditedEnd, compare_edited};
 use std::collections::BTreeMap;
@@ -84,7 +84,7 @@ pub(super) fn merges_actions(original: &Candidate, edited: &Candidate) -> bool {
 
 fn has_several_actions(design: &Candidate, party: u16) -> bool {
     let mut words = Vec::new();
-    for block in BlockFacts::all(&design.run.scenario) {
+    for block in Design::of(&design.run.scenario).blocks {
         for step in &block.steps {
             if let Request::CallOutside { outside, fields } = step.request
                 && *outside == party

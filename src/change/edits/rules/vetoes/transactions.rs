@@ -1,9 +1,8 @@
 //! Transactions that undo or hide more than they should.
 
-use super::inboxes::is_inbox;
 use super::moves::EditedBlock;
-use crate::change::edits::reading::facts::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::Instruction;
+use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 use crate::model::sql::{Isolation, Statement};
 
 /// The pass can end without the commit of this write: by an early exit, or in a branch that notes a failure.
@@ -17,7 +16,7 @@ pub(super) fn can_stay_uncommitted<'p>(step: &StepFacts<'p>, block: &BlockFacts<
     }
 
     // The exit behind a write that only guards the work has nothing to commit.
-    let is_guard = step.has_result || is_inbox(step, block);
+    let is_guard = step.has_result || step.is_inbox_entry();
     !is_guard
         && rest
             .iter()

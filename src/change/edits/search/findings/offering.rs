@@ -2,19 +2,17 @@
 
 use super::Findings;
 use crate::base::value::Name;
-use crate::change::edits::LineChange;
 use crate::change::edits::design::candidate::Candidate;
 use crate::change::edits::design::swept::Swept;
 use crate::change::edits::offer::accepted_failure::AcceptedFailure;
 use crate::change::edits::offer::edited_services::EditedServices;
 use crate::change::edits::offer::service_cure::PartialResult;
 use crate::change::edits::offer::{Caveat, Offer, OfferKind};
-use crate::change::edits::reading::facts;
 use crate::change::edits::rules::choices;
 use crate::change::edits::rules::shortlist::{self, OfferSlot, Shortlisted};
 use crate::change::edits::rules::{caveats, judgement, progress, vetoes};
 use crate::change::edits::table::{EditRole, EditTrait, Weaker};
-use crate::change::edits::writing::inbox_lines::stored_field;
+use crate::model::program::design::Design;
 use crate::model::program::value_flow::is_message_id;
 use crate::model::program::{EffectCount, Party, Program, Promise, PromiseKind, Request, Service};
 use crate::search::{Assumption, CheckState, CrashOutcomes, DesignCheck, PointCount};
@@ -225,11 +223,10 @@ impl Findings {
         offer.partial_result = self.partial_result(slot, design);
         offer.services = EditedServices::of(design.proposal());
         offer.take_text(offered, &self.original.proposal().text);
-        let added = offer.difference.iter().filter(|line| line.change == LineChange::Added);
-        let borrowed = added
-            .filter_map(|line| stored_field(&line.text))
-            .find(|field| !is_message_id(field));
-        offer.borrowed_id = borrowed.map(Name::from);
+        let (before, after) = (Design::of(self.original.scenario()), Design::of(design.scenario()));
+        let known = borrowed_ids(&before);
+        let borrowed = borrowed_ids(&after).into_iter().find(|id| !known.contains(id));
+        offer.borrowed_id = borrowed.map(|(_, field)| field.clone());
         let allows_repeats = |promise: &Promise| {
             matches!(
                 promise.kind,
@@ -241,7 +238,7 @@ impl Findings {
         };
         offer.may_repeat = self.original.scenario().promises.iter().any(allows_repeats)
             && design.proposal().has_trait(EditTrait::MayRepeat);
-        offer.shares_transaction = facts::shares_transaction(self.original.scenario(), design.scenario());
+        offer.shares_transaction = after.shares_more_transactions_than(&before);
         offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer
     }
@@ -261,4 +258,17 @@ fn called_by_new_service(original: &Program, edited: &Program) -> Option<Name> {
 
 fn holds(offered: &Candidate, check: &DesignCheck) -> bool {
     check.holds() && offered.run.assessment.verdict.is_healthy()
+}
+
+/// The fields that an inbox stores although they are no id of a message, each with its service.
+fn borrowed_ids<'p>(design: &Design<'p>) -> Vec<(&'p Name, &'p Name)> {
+    let mut found = Vec::new();
+    for block in &design.blocks {
+        let ids = block.steps.iter().flat_map(|step| step.stored_ids());
+        let fields = ids
+            .filter_map(|id| block.name_of(id))
+            .filter(|field| !is_message_id(field));
+        found.extend(fields.map(|field| (&block.service.name, field)));
+    }
+    found
 }

@@ -1,13 +1,7 @@
-//! Facts about the steps of a block: their writes, locks, requests and transactions. The facts come from the compiled program, so they
-//! are the same for every spelling, and include the handlers that the block runs.
+//! Facts about the steps of a block: their writes, locks, requests and transactions. They include the methods that the block runs.
 
-mod jobs;
-mod step;
-mod usage;
-
-pub(crate) use step::{StepFacts, WriteKind, operands};
-pub(crate) use usage::is_promised;
-
+use super::step::{StepFacts, WriteKind, operands};
+use super::usage::{callers, has_loop, is_counted, only_fills_unread_table};
 use crate::base::value::{Name, Value};
 use crate::model::expression::{ErrorClass, Expr, Operator};
 use crate::model::program::control_flow::{Transactions, Ways};
@@ -16,7 +10,6 @@ use crate::model::program::{AssignTarget, Instruction, Party, Pc, Relation, Scen
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
 use std::ops::Range;
-use usage::{callers, has_loop, only_fills_unread_table};
 
 /// Length of a chain of assignments that is followed.
 const ASSIGNMENTS_MAX: usize = 8;
@@ -36,17 +29,6 @@ pub(crate) struct BlockFacts<'p> {
 }
 
 impl<'p> BlockFacts<'p> {
-    /// A method, which is a handler that no `call` names, is only a part of the blocks that run it.
-    pub fn all(scenario: &'p Scenario) -> Vec<BlockFacts<'p>> {
-        let program = &*scenario.program;
-        TriggerBlock::all(program)
-            .filter(|block| {
-                !matches!(block.kind(program), TriggerKind::Handle { .. }) || !callers(program, *block).is_empty()
-            })
-            .map(|block| BlockFacts::of(scenario, block))
-            .collect()
-    }
-
     pub fn of(scenario: &'p Scenario, block: TriggerBlock) -> BlockFacts<'p> {
         let program = &*scenario.program;
         let (service, range) = (block.service(program), block.range(program));
@@ -65,6 +47,7 @@ impl<'p> BlockFacts<'p> {
                     line: *line,
                     request,
                     has_result: into.is_some(),
+                    inbox: None,
                     is_usual: usual.contains(&pc),
                     is_log: !usual.contains(&pc) && only_fills_unread_table(scenario, request),
                     border: service.border_at(pc),
@@ -72,14 +55,19 @@ impl<'p> BlockFacts<'p> {
                 });
             }
         }
-        BlockFacts {
+        let mut facts = BlockFacts {
             scenario,
             block,
             service,
             kind: block.kind(program),
             steps,
             usual,
+        };
+        // An insert is an entry in an inbox by what the other steps do.
+        for index in 0..facts.steps.len() {
+            facts.steps[index].inbox = facts.inbox_entered_by(&facts.steps[index]);
         }
+        facts
     }
 
     pub fn line(&self) -> u32 {
@@ -110,6 +98,43 @@ impl<'p> BlockFacts<'p> {
     /// True if a timer, a change feed or the start runs it, not an input, a message or a call.
     pub fn is_standing(&self) -> bool {
         self.fetches_rows() || matches!(self.kind, TriggerKind::Start)
+    }
+
+    /// True if an input, a message or a call runs it.
+    pub fn is_asked(&self) -> bool {
+        self.is_input() || self.receives() || self.is_handler()
+    }
+
+    /// The queue or table from which a pass gets its work. For a poller it is the first table that it asks.
+    pub fn source(&self) -> Option<Relation> {
+        match *self.kind {
+            TriggerKind::Receive { queue, .. } => Some(Relation::Queue(queue)),
+            TriggerKind::Every(_) => {
+                let questions = self.steps.iter().filter(|step| step.has_result);
+                questions.flat_map(StepFacts::sources).next()
+            }
+            _ => self.block.followed_table(&self.scenario.program),
+        }
+    }
+
+    /// All queues and tables whose entries a pass takes.
+    pub fn sources(&self) -> impl Iterator<Item = Relation> {
+        let of_steps = self.steps.iter().flat_map(StepFacts::sources);
+        self.source().into_iter().chain(of_steps)
+    }
+
+    /// The tables, queues and outside parties that a pass writes to.
+    pub fn targets(&self) -> impl Iterator<Item = Relation> {
+        self.steps.iter().flat_map(StepFacts::targets)
+    }
+
+    pub fn inserts_into(&self, table: Relation) -> bool {
+        self.steps.iter().any(|step| step.inserts_into(table))
+    }
+
+    /// True if it works on rows that others have stored. A block that fills a table reads it only to recognise duplicates.
+    pub fn takes_over(&self, table: Relation) -> bool {
+        self.sources().any(|source| source == table) && !self.inserts_into(table)
     }
 
     /// True for a handler that can be called more than once: from two places, in a loop, or in a pass that can itself come again.
@@ -158,19 +183,9 @@ impl<'p> BlockFacts<'p> {
         )
     }
 
-    /// True for a checked insert into a table that no promise counts.
-    pub fn is_inbox_entry(&self, step: &StepFacts<'_>) -> bool {
-        let is_checked = step.has_result || self.on_duplicate(step.pc).is_some();
-        is_checked
-            && step
-                .tables_with(WriteKind::Insert)
-                .into_iter()
-                .any(|table| !self.is_counted(table))
-    }
-
     /// True if a promise counts the rows of this table.
     pub fn is_counted(&self, table: Relation) -> bool {
-        is_promised(self.scenario, self.scenario.program.short_relation_name(table))
+        is_counted(self.scenario, table)
     }
 
     /// The start of the `on duplicate` block of a step.
@@ -378,15 +393,4 @@ impl<'p> BlockFacts<'p> {
         });
         loops.count()
     }
-}
-
-/// True if a new transaction spans a loop that writes.
-pub(crate) fn shares_transaction(original: &Scenario, edited: &Scenario) -> bool {
-    let [before, after] = [original, edited].map(|scenario| {
-        BlockFacts::all(scenario)
-            .iter()
-            .map(BlockFacts::loops_in_transaction)
-            .sum::<usize>()
-    });
-    after > before
 }

@@ -1,6 +1,7 @@
 //! A *job* polls promised rows and sets their status. Mostly it can repeat a round that has failed, as a relay does.
 
-use super::{BlockFacts, StepFacts, WriteKind};
+use super::block::BlockFacts;
+use super::step::{StepFacts, WriteKind};
 use crate::model::program::routes::Routes;
 use crate::model::program::{Relation, TriggerKind};
 

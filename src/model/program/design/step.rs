@@ -14,6 +14,8 @@ pub struct StepFacts<'p> {
     pub request: &'p Request,
     /// A variable takes its result.
     pub has_result: bool,
+    /// The inbox in which it stores the id of its message.
+    pub inbox: Option<Relation>,
     /// It can run without an error before it.
     pub is_usual: bool,
     /// It inserts a row after an error, into a table that no step and no promise reads.
@@ -89,6 +91,14 @@ impl<'p> StepFacts<'p> {
     /// True for `ack` and `nack`.
     pub fn answers(&self) -> bool {
         self.acknowledges() || self.nacks()
+    }
+
+    pub fn inserts_into(&self, table: Relation) -> bool {
+        self.tables_with(WriteKind::Insert).contains(&table)
+    }
+
+    pub fn is_inbox_entry(&self) -> bool {
+        self.inbox.is_some()
     }
 
     /// The tables that it updates or deletes from.
@@ -186,6 +196,23 @@ impl<'p> StepFacts<'p> {
     /// The tables, queues and outside parties that it writes to.
     pub fn targets(&self) -> Vec<Relation> {
         self.program.written_by(self.request)
+    }
+
+    /// The queue that it empties, or the tables whose rows it takes. A change takes its own rows only with `returning`.
+    pub fn sources(&self) -> Vec<Relation> {
+        if let Request::Redrive { from, .. } = *self.request {
+            return vec![Relation::Queue(from)];
+        }
+        let Some((database, statement)) = self.request.sql() else {
+            return Vec::new();
+        };
+        let tables = statement.tables_read().into_iter();
+        let mut sources = Vec::from_iter(tables.map(|table| Relation::Table { database, table }));
+        if !statement.returns_changed_rows() {
+            let changed = self.changed_tables();
+            sources.retain(|table| !changed.contains(table));
+        }
+        sources
     }
 
     pub fn selects(&self) -> Vec<&'p Select> {
