@@ -193,10 +193,12 @@ impl Compiler<'_> {
 
     fn own_table(&mut self, database: u16, table: &Qualified) -> Option<u16> {
         let found = self.symbols.table_in_sql(&[database], table, None);
-        found
-            .map(|(_, table)| table)
-            .map_err(|problem| self.diagnostics.push(problem))
-            .ok()
+        let (_, index) = found.map_err(|problem| self.diagnostics.push(problem)).ok()?;
+        // A step may come from real code with any schema. In a promise, the name in front chooses the database.
+        if matches!(self.names, Names::Promise(_)) {
+            self.diagnostics.extend(self.symbols.check_owner(table, database).err());
+        }
+        Some(index)
     }
 
     /// Enters the scope of joined rows. Returns the enclosing scope.

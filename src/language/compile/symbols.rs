@@ -23,6 +23,8 @@ use std::rc::Rc;
 pub struct Symbols {
     pub declared: DeclaredTypes,
     pub databases: Vec<DatabaseSchema>,
+    /// The SQL schemas that tables are declared in, such as `public`.
+    pub schemas: Vec<Name>,
     pub brokers: Vec<BrokerSchema>,
     pub queues: Vec<QueueSchema>,
     pub topics: Vec<Topic>,
@@ -71,8 +73,10 @@ impl Inferred {
 /// Checks the names of the parties, and returns a table without declarations.
 pub fn empty(file: &File, diagnostics: &mut Vec<Diagnostic>) -> Symbols {
     check_parties(file, diagnostics);
+    let tables = file.databases.iter().flat_map(|database| &database.tables);
     Symbols {
         declared: DeclaredTypes::of(file),
+        schemas: tables.map(|table| table.schema.clone()).collect(),
         ..Symbols::default()
     }
 }

@@ -187,6 +187,21 @@ impl Symbols {
         }
     }
 
+    /// Refuses a name in front of a table that is neither a database nor a schema. `meant` is the database that has the table.
+    pub fn check_owner(&self, table: &Qualified, meant: u16) -> Result<(), Diagnostic> {
+        let Some(owner) = &table.owner else { return Ok(()) };
+        if self.schemas.iter().any(|schema| owner.is(schema)) {
+            return Ok(());
+        }
+        let Err(mut error) = self.database(owner) else {
+            return Ok(());
+        };
+        if let Problem::Unknown { near, .. } = &mut error.problem {
+            *near = Some(self.databases[usize::from(meant)].name.clone());
+        }
+        Err(error)
+    }
+
     pub(super) fn not_on(&self, service: &Name, table: &Qualified, database: u16) -> Diagnostic {
         let problem = Problem::NotOn {
             service: service.clone(),
