@@ -35,6 +35,7 @@ pub use layout::{Frame, Layout};
 pub(crate) use layout::{SMALLEST_CARDS_PERCENT, SMALLEST_PERCENT};
 pub use palette::Palette;
 pub use room::Room;
+pub(crate) use room::original_text;
 pub use scene::{Line, Look, Motion, Scene};
 pub use spoken::spoken;
 pub use wiring::Wiring;

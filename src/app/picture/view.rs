@@ -5,7 +5,6 @@ use crate::app::core::design_text::same_design;
 use crate::app::core::play_head::PlayHead;
 use crate::app::run_view::ViewContext;
 use crate::base::texts;
-use crate::catalog::scenarios;
 use crate::engine::simulation::Lineage;
 use crate::export::picture::{self, Moment, PicturedRun, Room, Scene, Wiring};
 use crate::judge::journey::ItemId;
@@ -93,7 +92,7 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
         }),
         spoken: picture::spoken(&wiring, &scene, language).into(),
         boxes: boxes(&wiring, has_cards, context.program, language).into(),
-        is_own: scenarios::find(&scenario.id).is_none(),
+        is_own: picture::original_text(scenario).is_none(),
         is_dragged: false,
         wiring,
         scene,

@@ -93,11 +93,19 @@ impl Room {
     }
 }
 
+/// The preset or exercise that a scenario was made from. Anybody can choose its id, so a title or a description must be the same, too.
+pub(crate) fn original_text(scenario: &Scenario) -> Option<&'static str> {
+    let preset = scenarios::find(&scenario.id).map(|preset| preset.text);
+    let original = preset.or_else(|| challenges::find(&scenario.id).map(|exercise| exercise.text))?;
+    let mut head = scenario.title.iter().chain(&scenario.about);
+    head.any(|(language, words)| original.contains(&format!("{language} \"{words}\"")))
+        .then_some(original)
+}
+
 /// A preset or exercise keeps its picture after a switch or repair, which may add relays. It becomes cards once it is built on: up to
 /// four services, or with an answer that it did not have.
 fn takes_cards(scenario: &Scenario, wiring: &Wiring) -> bool {
-    let preset = scenarios::find(&scenario.id).map(|preset| preset.text);
-    let Some(original) = preset.or_else(|| challenges::find(&scenario.id).map(|exercise| exercise.text)) else {
+    let Some(original) = original_text(scenario) else {
         return true;
     };
     let lines_with = |word: &str| {

@@ -3,7 +3,7 @@
 use crate::app::run_view::ViewContext;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::Language;
-use crate::catalog::scenarios;
+use crate::export::picture::original_text;
 use crate::judge::verdict::{Assessment, Finding, PromiseCount};
 use crate::model::program::{FindingKind, PromiseScope, Scenario};
 
@@ -46,7 +46,7 @@ pub(super) fn promises(context: &ViewContext<'_>) -> Vec<PromiseView> {
 pub(super) fn has_effects_line(scenario: &Scenario) -> bool {
     let promises = scenario.promises.iter();
     let pairs = promises.filter(|promise| matches!(promise.scope(), PromiseScope::Pairs { .. }));
-    let is_own = || scenarios::find(&scenario.id).is_none();
+    let is_own = || original_text(scenario).is_none();
     pairs.count() >= EFFECTS_MIN || scenario.promises.len() >= EFFECTS_MIN && is_own()
 }
 
