@@ -38,6 +38,11 @@ entry-noun = { $kind ->
     [outside] Aufruf
    *[table] Eintrag
 }
+entry-without-noun = { $kind ->
+    [queue] Nachricht { $key } in { $name }
+    [outside] Aufruf { $key } von { $name }
+   *[table] Zeile { $key } in { $name }
+}
 the-entry = { $kind ->
     [queue] die Nachricht in { $name }
     [outside] den Aufruf von { $name }

@@ -35,6 +35,12 @@ entry-noun = { $kind ->
     [outside] call
    *[table] entry
 }
+# Arguments: $key, $kind, $name
+entry-without-noun = { $kind ->
+    [queue] message { $key } in { $name }
+    [outside] call { $key } to { $name }
+   *[table] row { $key } of { $name }
+}
 # Arguments: $kind, $name
 the-entry = { $kind ->
     [table] the row in { $name }

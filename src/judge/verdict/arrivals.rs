@@ -172,7 +172,8 @@ struct ArrivalNumbering {
 
 impl ArrivalNumbering {
     fn add_causes(&mut self, program: &Program, relation: Relation, arrivals: &[Arrival<'_>]) {
-        let column = format!("{}_id", singular(program.short_relation_name(relation)));
+        let table = program.short_relation_name(relation);
+        let column = format!("{}_id", singular(table).as_deref().unwrap_or(table));
         for cause in arrivals.iter().filter(|arrival| arrival.relation == relation) {
             let name = self.name_cause(cause);
             for uuid in generated_uuids_of(cause.row) {

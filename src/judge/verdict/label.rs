@@ -11,14 +11,12 @@ use crate::model::expression::Expr;
 use crate::model::program::{Program, Promise, Relation, Request, Scenario, Service};
 use std::fmt::Display;
 
-/// The name of a subject in reports. Baselines store it, so null keys and the names of dead-letter queues are not replaced.
+/// The name of a subject in reports. Programs read it, so null keys and the names of dead-letter queues are not replaced.
 pub fn subject_label(subject: &Subject, program: &Program) -> String {
     match (&subject.row, &subject.name) {
-        (Some(_), None) => format!(
-            "{} {}",
-            singular(program.short_relation_name(subject.relation)),
-            subject.key
-        ),
+        (Some(_), None) if let Some(noun) = singular(program.short_relation_name(subject.relation)) => {
+            format!("{noun} {}", subject.key)
+        }
         _ => named(subject, &subject.key, program, Language::En),
     }
 }
@@ -94,9 +92,13 @@ impl Subject {
     }
 }
 
-/// Returns the noun for an entry of a relation, and its key: "order 1001", "Bestellung 1001".
+/// Returns the noun for an entry of a relation, and its key: "order 1001", "Bestellung 1001", or "row 1001 of movies".
 pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, language: Language) -> String {
-    let (noun, key) = (entry_noun(program, relation, language), key.to_string());
+    let (relation, key) = (origin(program, relation), key.to_string());
+    let Some(noun) = sure_noun(program, relation, language) else {
+        let (kind, name) = (nouns::kind(relation), program.short_relation_name(relation));
+        return with_short_uuids(&texts::entry_without_noun(language, &key, kind, &name));
+    };
     if begins_with_word(&key, &noun) {
         return with_short_uuids(&key);
     }
@@ -113,18 +115,24 @@ fn begins_with_word(key: &str, word: &str) -> bool {
 
 pub(super) fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {
     let relation = origin(program, relation);
+    sure_noun(program, relation, language)
+        .unwrap_or_else(|| texts::entry_noun(language, nouns::kind(relation)).to_owned())
+}
+
+/// `None` for an English plural whose singular is not sure.
+fn sure_noun(program: &Program, relation: Relation, language: Language) -> Option<String> {
     let name = program.short_relation_name(relation);
     match nouns::noun(program, relation, language) {
-        Some(noun) => noun.one.to_owned(),
-        None if name.ends_with("outbox") => texts::entry_noun(language, "outbox").to_owned(),
-        None if let Some(noun) = nouns::of_model(name, language) => noun.to_owned(),
+        Some(noun) => Some(noun.one.to_owned()),
+        None if name.ends_with("outbox") => Some(texts::entry_noun(language, "outbox").to_owned()),
+        None if let Some(noun) = nouns::of_model(name, language) => Some(noun.to_owned()),
         // A participle such as `failed` or `shipped` is the state of an entry, not its name.
         None if nouns::is_translated(language) || name.ends_with("ed") => {
-            texts::entry_noun(language, nouns::kind(relation)).to_owned()
+            Some(texts::entry_noun(language, nouns::kind(relation)).to_owned())
         }
         None => own_noun(name, language)
             .or_else(|| own_noun(topic_name(program, relation)?, language))
-            .unwrap_or_else(|| name.to_owned()),
+            .or_else(|| singular(name)),
     }
 }
 
@@ -222,9 +230,7 @@ pub(super) fn the_entry(program: &Program, relation: Relation, language: Languag
 
 /// Returns the singular of a plural name. Only for English, the language of the names.
 fn own_noun(name: &str, language: Language) -> Option<String> {
-    const NOT_PLURAL: &str = "analytics apns aws cms dns fts gcs jms kms mms nats news postgres ses sms sns sqs";
-    let is_plural = NOT_PLURAL.split(' ').all(|word| name.rsplit('_').next() != Some(word));
-    Some(singular(name)).filter(|one| is_plural && one != name && !nouns::is_translated(language))
+    singular(name).filter(|one| one != name && !nouns::is_translated(language))
 }
 
 /// The condition of a promise as it is written. A long one is cut.
@@ -249,39 +255,27 @@ pub(crate) fn quoted(value: &Value) -> String {
     }
 }
 
-/// The singular of an English plural by its ending; other names stay as they are.
-pub(crate) fn singular(name: &str) -> String {
-    /// Endings and their replacements; the first that fits.
-    const RULES: [(&str, &str); 16] = [
-        // Singular, or the same in both numbers.
-        ("series", "series"),
-        ("species", "species"),
-        ("ss", "ss"),
-        ("us", "us"),
-        ("is", "is"),
-        // entries → entry; ties → tie is handled below.
-        ("ies", "y"),
-        ("sses", "ss"),
-        ("shes", "sh"),
-        ("ches", "ch"),
-        ("xes", "x"),
-        ("zzes", "zz"),
-        // houses, causes, but statuses, buses.
-        ("ouses", "ouse"),
-        ("auses", "ause"),
-        ("uses", "us"),
-        // cases, purchases, sizes: the e belongs to the word.
-        ("es", "e"),
-        ("s", ""),
+/// The singular of an English plural; other names stay as they are. `None` if the ending does not tell it: `movies`, `caches`.
+pub(crate) fn singular(name: &str) -> Option<String> {
+    const NOT_PLURAL: &str = "analytics apns aws cms dns fts gcs jms kms mms nats news postgres s ses sms sns sqs";
+    /// Endings, the number of letters that each loses, and what takes their place. The first that fits decides.
+    const RULES: [(&str, Option<(usize, &str)>); 5] = [
+        ("series species ss us is", Some((0, ""))),
+        (
+            "ries ities arties lties nties cies plies milies nies copies bodies",
+            Some((3, "y")),
+        ),
+        ("sses shes tches nches rches xes atuses buses", Some((2, ""))),
+        ("ies ches zzes oes lves yses iases ndices trices nuses", None),
+        ("s", Some((1, ""))),
     ];
-    let rule = RULES
-        .iter()
-        .find_map(|(ending, instead)| Some((name.strip_suffix(ending)?, *instead)));
-    match rule {
-        Some((stem, "y")) if stem.chars().count() < 2 => format!("{stem}ie"),
-        Some((stem, instead)) if !(stem.is_empty() && instead.is_empty()) => format!("{stem}{instead}"),
-        _ => name.to_string(),
+    if NOT_PLURAL.split(' ').any(|word| name.rsplit('_').next() == Some(word)) {
+        return Some(name.to_owned());
     }
+    let mut rules = RULES.into_iter();
+    let rule = rules.find(|(endings, _)| endings.split(' ').any(|ending| name.ends_with(ending)));
+    let (lost, instead) = rule.map_or(Some((0, "")), |(_, change)| change)?;
+    Some(format!("{}{instead}", &name[..name.len() - lost]))
 }
 
 #[cfg(test)]
@@ -296,7 +290,7 @@ mod tests {
             ("boxes", "box"),
             ("cases", "case"),
             ("entries", "entry"),
-            ("ties", "tie"),
+            ("replies", "reply"),
             ("batches", "batch"),
             ("addresses", "address"),
             ("houses", "house"),
@@ -305,7 +299,14 @@ mod tests {
             ("invoices", "invoice"),
             ("order_lines", "order_line"),
         ] {
-            assert_eq!(singular(plural), one);
+            assert_eq!(singular(plural).as_deref(), Some(one));
+        }
+    }
+
+    #[test]
+    fn an_ending_with_two_singulars_gives_none() {
+        for plural in ["movies", "cookies", "ties", "caches", "heroes", "shelves", "analyses"] {
+            assert_eq!(singular(plural), None, "{plural}");
         }
     }
 
@@ -322,7 +323,7 @@ mod tests {
             "events_dead",
             "Ömer",
         ] {
-            assert_eq!(singular(name), name);
+            assert_eq!(singular(name).as_deref(), Some(name));
         }
     }
 }

@@ -212,7 +212,10 @@ pub(super) fn noun_of(relation: Relation, name: &str) -> String {
     match relation {
         // `orders.created` says what has happened, and not what an entry is.
         Relation::Queue(_) if name.contains(['-', '.', '_']) => "message".to_owned(),
-        _ => singular(&name.to_lowercase().replace('-', "_")),
+        _ => {
+            let name = name.to_lowercase().replace('-', "_");
+            singular(&name).unwrap_or(name)
+        }
     }
 }
 

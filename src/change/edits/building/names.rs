@@ -16,7 +16,7 @@ pub(super) const BUILT_ID: &str = "My-system";
 pub(super) const TABLES: [&str; 4] = ["bookings", "reservations", "vouchers", "reminders"];
 pub(super) const QUEUES: [&str; 4] = ["events", "notifications", "messages", "commands"];
 pub(super) const PROVIDERS: [&str; 3] = ["provider", "carrier", "supplier"];
-/// With these names a party takes no idempotency key.
+/// With these names the calls of a party are told as mails.
 pub(super) const MAIL_SERVERS: [&str; 2] = ["mailer", "mail_server"];
 
 pub(super) const REFUSALS: [&str; 1] = ["refusals"];
@@ -76,7 +76,7 @@ pub(super) fn consumer(editable: &Editable<'_>) -> (String, String) {
 pub(super) fn id_prefix(queue: &str) -> String {
     match queue {
         "events" => "'evt-'".to_owned(),
-        _ => format!("'{}-'", singular(queue)),
+        _ => format!("'{}-'", singular(queue).as_deref().unwrap_or(queue)),
     }
 }
 
