@@ -22,6 +22,7 @@ mod reading;
 pub(crate) mod routes;
 mod service;
 pub mod settings;
+mod status_columns;
 pub(crate) mod table_access;
 pub(crate) mod value_flow;
 
@@ -36,8 +37,8 @@ pub use fault::{
 pub use finding::{ExpectedFinding, FindingKind};
 pub use fingerprint::Fingerprint;
 pub use intake::Intake;
+pub(crate) use lookup::TableColumn;
 pub use lookup::{InstanceId, Party, StepId};
-pub(crate) use lookup::{TableColumn, is_status};
 pub use missing_site::MissingSite;
 pub(crate) use promise::tables_of;
 pub use promise::{

@@ -7,8 +7,8 @@ use crate::base::texts::{self, Language};
 use crate::base::value::{Name, Row, Value};
 use crate::judge::verdict;
 use crate::model::expression::{Function, SqlType};
-use crate::model::program::{Program, Relation, Request};
-use crate::model::sql::{Column, Default, Statement, TableSchema};
+use crate::model::program::{Program, Relation};
+use crate::model::sql::{Column, Default, TableSchema};
 use std::collections::BTreeMap;
 
 /// Characters of a name. A longer value is a text, not an id, and is shortened.
@@ -150,8 +150,13 @@ pub(super) fn detail(program: &Program, relation: Relation, row: &Row, label: &s
         return String::new();
     };
     let cell = |column: usize| Some((schema.columns.get(column)?, row.values().get(column)?));
+    let is_status = |column: &Column| {
+        schema
+            .column(&column.name)
+            .is_some_and(|number| program.is_status(relation, number))
+    };
     if let Some((column, value)) = updated_column(program, relation).and_then(|column| cell(usize::from(column))) {
-        return state(column, value, label, language);
+        return state(column, is_status(column), value, label, language);
     }
     let is_key = |column: usize| schema.uniques.iter().any(|key| key.columns.contains(&(column as u16)));
     let others = (0..schema.columns.len())
@@ -162,8 +167,8 @@ pub(super) fn detail(program: &Program, relation: Relation, row: &Row, label: &s
         matches!(value, Value::Int(_) | Value::Text(_) | Value::Numeric(_)) && text != label && text.len() <= VALUE_MAX
     });
     // An amount says more than an account number, which is a text.
-    match shown.min_by_key(|(column, _)| (!is_status(&column.name), column.kind == SqlType::Text)) {
-        Some((column, value)) => state(column, value, label, language),
+    match shown.min_by_key(|(column, _)| (!is_status(column), column.kind == SqlType::Text)) {
+        Some((column, value)) => state(column, is_status(column), value, label, language),
         // Two parcels of one order differ in their serial key only.
         None => match schema
             .columns
@@ -177,7 +182,7 @@ pub(super) fn detail(program: &Program, relation: Relation, row: &Row, label: &s
     }
 }
 
-fn state(column: &Column, value: &Value, label: &str, language: Language) -> String {
+fn state(column: &Column, is_status: bool, value: &Value, label: &str, language: Language) -> String {
     let name = &*column.name;
     let is_mark = matches!(column.kind, SqlType::Boolean | SqlType::Timestamptz);
     match value {
@@ -187,14 +192,10 @@ fn state(column: &Column, value: &Value, label: &str, language: Language) -> Str
         Value::Bool(true) => texts::row_marked(language, name),
         Value::Time(_) if is_done_mark(name) => texts::row_marked(language, name.trim_end_matches("_at")),
         Value::Time(at) => format!("{name} {}", texts::instant(*at, language)),
-        Value::Text(_) if is_status(name) => shown(&value.to_string()),
+        Value::Text(_) if is_status => shown(&value.to_string()),
         _ if name == label => shown(&value.to_string()),
         _ => format!("{name} {}", shown(&value.to_string())),
     }
-}
-
-fn is_status(name: &str) -> bool {
-    ["status", "state", "result"].contains(&name)
 }
 
 /// True for the name of a column that says that the work on a row is done.
@@ -215,40 +216,11 @@ fn is_done_mark(name: &str) -> bool {
 /// Returns the most telling column that an update of the program sets: a mark or status before a number, and that before a time.
 pub(super) fn updated_column(program: &Program, relation: Relation) -> Option<u16> {
     let schema = program.table_schema(relation)?;
-    let mut columns = Vec::new();
-    for (_, _, request) in program.services.iter().flat_map(|service| service.requests()) {
-        let Request::Sql {
-            database, statement, ..
-        } = request
-        else {
-            continue;
-        };
-        for step in statement.steps() {
-            let (table, set) = match step {
-                Statement::Update(update) => (update.table, Some(&update.set)),
-                Statement::Insert(insert) => {
-                    let update = insert
-                        .on_conflict
-                        .as_ref()
-                        .and_then(|conflict| conflict.update.as_ref());
-                    (insert.table, update.map(|update| &update.set))
-                }
-                _ => continue,
-            };
-            if relation
-                == (Relation::Table {
-                    database: *database,
-                    table,
-                })
-            {
-                columns.extend(set.into_iter().flatten().map(|(column, _)| *column));
-            }
-        }
-    }
-    columns.into_iter().min_by_key(|column| {
-        let column = &schema.columns[usize::from(*column)];
+    let columns = program.updates_of(relation).map(|(number, _)| *number);
+    columns.min_by_key(|number| {
+        let column = &schema.columns[usize::from(*number)];
         match column.kind {
-            _ if is_done_mark(&column.name) || is_status(&column.name) => 0,
+            _ if is_done_mark(&column.name) || program.is_status(relation, *number) => 0,
             SqlType::Timestamptz => 2,
             _ => 1,
         }

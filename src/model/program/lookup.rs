@@ -7,7 +7,7 @@ use super::{
     TriggerKind,
 };
 use crate::base::value::Name;
-use crate::model::expression::{Expr, SqlType, TypeDetail};
+use crate::model::expression::{Expr, TypeDetail};
 use crate::model::sql::{Column, TableSchema};
 use std::ops::Range;
 
@@ -38,11 +38,6 @@ pub(crate) struct TableColumn<'p> {
     pub table: Relation,
     pub position: usize,
     pub declared: &'p Column,
-}
-
-/// True for the name of a column that holds a status.
-pub(crate) fn is_status(column: &str) -> bool {
-    column.ends_with("status") || column.ends_with("state")
 }
 
 impl Program {
@@ -294,18 +289,6 @@ impl Program {
             Relation::Outside(outside) => Some(&self.outsides.get(usize::from(outside))?.record),
             Relation::Queue(_) | Relation::Dead(_) => None,
         }
-    }
-
-    /// The text column of a table that has the status of its rows: `status`, `state`, `payment_status`.
-    pub(crate) fn status_column(&self, table: Relation) -> Option<(u16, &Name)> {
-        let schema = self
-            .table_schema(table)
-            .filter(|_| matches!(table, Relation::Table { .. }))?;
-        let mut columns = (0..)
-            .zip(&schema.columns)
-            .filter(|(_, column)| column.kind == SqlType::Text);
-        let (number, column) = columns.find(|(_, column)| is_status(&column.name))?;
-        Some((number, &column.name))
     }
 
     /// The columns of this type in all tables.

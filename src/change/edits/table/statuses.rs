@@ -6,8 +6,8 @@ use crate::change::edits::reading::outbox::outboxes;
 use crate::change::edits::reading::statuses::{column_name, histories, known_statuses, quoted, text_of};
 use crate::change::edits::reading::words::{action, assignments};
 use crate::language::outline::{Block, Splice, Words};
+use crate::model::program::Relation;
 use crate::model::program::design::{BlockFacts, StepFacts};
-use crate::model::program::{Relation, is_status};
 
 /// An update that sets a column to a text, or a column such as `status` to a variable.
 struct StatusUpdate<'s, 'p> {
@@ -68,8 +68,8 @@ fn status_updates<'s, 'p>(editable: &'s Editable<'p>) -> Vec<StatusUpdate<'s, 'p
     for (block, step) in steps.filter(|(_, step)| step.is_usual) {
         for (table, column, value) in step.assignments() {
             let status = text_of(value);
-            let is_named_so = column_name(editable, (table, column)).is_some_and(|name| is_status(name));
-            if status.is_some() || is_named_so && step.parameter(value).is_some() {
+            if status.is_some() || step.parameter(value).is_some() && editable.scenario.program.is_status(table, column)
+            {
                 updates.push(StatusUpdate {
                     block,
                     step,
