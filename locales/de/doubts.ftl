@@ -71,7 +71,7 @@ design-owes-nothing = Mit den Störungen des Textes haben die Versprechen in kei
 design-variants-untried = Der Entwurf ist groß, deshalb wurde die Suche nach Zweifeln nicht beendet.
 design-points-untried = Der Entwurf ist groß, deshalb hat diese Prüfung nicht alle Absturzstellen ausprobiert.
 design-doubts-of-copy = Zweifel wurden auch in einer Kopie mit höchstens zwei Eingaben und zwei Instanzen je Art gesucht.
-design-ignored-counters = Zähler, die die Suche nach Zweifeln ignoriert, weil ihre Namen auf Versuche oder Versionen deuten: `{ $counters }`. Wenn es auf so einen Wert ankommt, schreibe ein Versprechen dafür.
+design-ignored-counters = Zähler, die die Suche nach Zweifeln ignoriert, weil ihre Namen auf Versuche oder Versionen deuten und kein Versprechen sie liest: `{ $counters }`. Wenn es auf so einen Wert ankommt, schreibe ein Versprechen dafür.
 design-seeking-doubts = Die Suche nach Zweifeln läuft …
 design-doubts = { $count ->
     [one] mit einem Zweifel

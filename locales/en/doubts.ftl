@@ -92,7 +92,7 @@ design-owes-nothing = With the faults of the text, no run gives the promises any
 design-variants-untried = The design is large, so the search for doubts was not completed.
 design-points-untried = The design is large, so this check did not try all crash points.
 design-doubts-of-copy = Doubts were also sought in a copy with at most two inputs and two instances of each kind.
-design-ignored-counters = Counters that the search for doubts ignores, because their names suggest attempts or versions: `{ $counters }`. If such a value matters, write a promise about it.
+design-ignored-counters = Counters that the search for doubts ignores, because their names suggest attempts or versions and no promise reads them: `{ $counters }`. If such a value matters, write a promise about it.
 design-seeking-doubts = Looking for doubts …
 design-doubts = { $count ->
     [one] with a doubt

@@ -12,7 +12,6 @@ use super::advice::AdviceAction;
 use super::design::DesignOutcome;
 use crate::app::run_view::ViewContext;
 use crate::app::run_view::event_lines::{self, EventLine};
-use crate::base::texts;
 use crate::judge::describe;
 use crate::judge::verdict::{self, Verdict};
 use crate::model::program::FindingKind;
@@ -112,12 +111,11 @@ fn ignored_counters(state: &ResultState, context: &ViewContext<'_>) -> Option<No
     let DesignOutcome::Swept(shown) = state.design.current(session) else {
         return None;
     };
-    let counters = &shown.result.ignored_counters;
-    if counters.is_empty() || session.is_outdated() || session.cover.hides_design() {
+    if session.is_outdated() || session.cover.hides_design() {
         return None;
     }
     Some(NoteView {
-        text: texts::design_ignored_counters(context.language, &counters.join("`, `")),
+        text: shown.result.note_on_counters(context.language)?,
         offers: Vec::new(),
     })
 }

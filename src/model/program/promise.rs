@@ -121,8 +121,8 @@ impl Promise {
         }
     }
 
-    /// Returns the selects in its conditions.
-    pub(crate) fn queries(&self) -> Vec<&Query> {
+    /// Returns all its sets, and all expressions that decide whether it is kept.
+    fn sets_and_conditions(&self) -> (Vec<&RowSet>, Vec<&Expr>) {
         let (mut sets, mut exprs): (Vec<&RowSet>, Vec<&Expr>) = match &self.kind {
             PromiseKind::Each {
                 effect,
@@ -142,9 +142,29 @@ impl Promise {
             } => (vec![effect, cause], [matching].into_iter().chain(comparing).collect()),
         };
         sets.extend(&self.unless);
-        exprs.extend(sets.into_iter().flat_map(|set| &set.filter));
+        exprs.extend(sets.iter().copied().flat_map(|set| &set.filter));
+        (sets, exprs)
+    }
+
+    /// Returns each field that its conditions name, with each of its relations, which need not have that field.
+    pub(crate) fn fields(&self) -> Vec<(Relation, &Name)> {
+        let (sets, conditions) = self.sets_and_conditions();
+        let mut fields = Vec::new();
+        for condition in conditions {
+            for name in [EFFECT, CAUSE, OWN]
+                .into_iter()
+                .flat_map(|row| condition.fields_of(row))
+            {
+                fields.extend(sets.iter().map(|set| (set.relation.source(), name)));
+            }
+        }
+        fields
+    }
+
+    /// Returns the selects in its conditions.
+    pub(crate) fn queries(&self) -> Vec<&Query> {
         let mut queries = Vec::new();
-        for expr in exprs {
+        for expr in self.sets_and_conditions().1 {
             expr.visit(&mut |part| {
                 if let Expr::Query(query) = part {
                     queries.push(&**query);

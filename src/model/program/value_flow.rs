@@ -18,13 +18,13 @@ pub(crate) use origins::{Assignments, Link, Origins};
 pub(crate) use uuid_order::{line_ordering_by, ordered_uuids};
 pub(crate) use work_ids::{WorkIds, is_message_id};
 
-use super::{Program, Relation, Request, Service};
+use super::{Program, Relation, Request, Scenario, Service};
 use crate::base::sorting::Inserting;
 use crate::base::value::{Name, Value};
 use crate::model::expression::Slot;
 use std::collections::BTreeSet;
 
-/// Words in the names of counters that only record how often work was begun.
+/// Words in the names of counters that only record how often work was begun. A promise about such a counter overrules its name.
 const ATTEMPT_WORDS: [&str; 12] = [
     "attempt",
     "attempts",
@@ -142,16 +142,17 @@ impl ValueFlow {
     }
 
     /// Returns the holders whose values may differ between two correct runs: times, generated ids, names of processes, and counts of attempts.
-    pub fn bookkeeping(&self, program: &Program) -> BTreeSet<Holder> {
-        let mut sources = self.attempt_counters(program);
+    pub fn bookkeeping(&self, scenario: &Scenario) -> BTreeSet<Holder> {
+        let mut sources = self.attempt_counters(scenario);
         sources.extend([Holder::Clock, Holder::Uuid, Holder::Generator, Holder::Numbering]);
         // A total stays a result, whatever is added to it.
         self.reached(sources, |transfer| transfer != Transfer::Accumulation)
     }
 
     /// The columns and message fields that are bookkeeping because of a counter's name, as `db.outbox.attempts`.
-    pub fn ignored_counters(&self, program: &Program) -> BTreeSet<String> {
-        let counters = self.reached(self.attempt_counters(program), |transfer| transfer == Transfer::Copy);
+    pub fn ignored_counters(&self, scenario: &Scenario) -> BTreeSet<String> {
+        let program = &*scenario.program;
+        let counters = self.reached(self.attempt_counters(scenario), |transfer| transfer == Transfer::Copy);
         let mut places = BTreeSet::new();
         for counter in &counters {
             let relations = match counter {
@@ -167,13 +168,19 @@ impl ValueFlow {
         places
     }
 
-    fn attempt_counters(&self, program: &Program) -> BTreeSet<Holder> {
+    fn attempt_counters(&self, scenario: &Scenario) -> BTreeSet<Holder> {
         self.assignments
             .iter()
             .filter(|assignment| assignment.transfer == Transfer::Increment)
             .map(|increment| increment.to.clone())
-            .filter(|counter| self.counts_attempts(counter, program))
+            .filter(|counter| self.counts_attempts(counter, &scenario.program) && !self.is_promised(counter, scenario))
             .inserted()
+    }
+
+    /// True if a promise reads the counter, or a copy of it.
+    fn is_promised(&self, counter: &Holder, scenario: &Scenario) -> bool {
+        let copies = self.reached(BTreeSet::from([counter.clone()]), |transfer| transfer == Transfer::Copy);
+        !copies.is_disjoint(&reader::read_by_promises(scenario))
     }
 
     fn counts_attempts(&self, counter: &Holder, program: &Program) -> bool {

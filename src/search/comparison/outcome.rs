@@ -121,7 +121,7 @@ impl OutcomeRules {
         relations.reverse();
         let flow = ValueFlow::of(program);
         OutcomeRules {
-            bookkeeping: flow.bookkeeping(program),
+            bookkeeping: flow.bookkeeping(scenario),
             totals: flow.totals(),
             time_unit: if program.until.is_none_or(|until| until < HOUR) {
                 HOUR

@@ -113,8 +113,8 @@ impl DesignCheck {
     fn note_ignored_counters(&mut self) {
         let may_pass = matches!(self.verdict(), Verdict::Healthy | Verdict::NothingPromised);
         if let Some(doubting) = self.doubting.as_mut().filter(|_| may_pass) {
-            let program = &self.subject.scenario.program;
-            doubting.ignored_counters = Vec::from_iter(ValueFlow::of(program).ignored_counters(program));
+            let scenario = &self.subject.scenario;
+            doubting.ignored_counters = Vec::from_iter(ValueFlow::of(&scenario.program).ignored_counters(scenario));
         }
     }
 

@@ -24,7 +24,7 @@ pub(crate) struct DesignResult {
     /// Names of the rules of clients that it rests on.
     pub client_rules: Vec<&'static str>,
     pub doubts: Vec<Doubt>,
-    /// The counters that were not compared, because of their names.
+    /// The counters that were not compared, because of their names. No promise reads them.
     pub ignored_counters: Vec<String>,
     /// The faults of the text leave no run anything to promise.
     pub owes_nothing: bool,
@@ -146,7 +146,15 @@ impl DesignResult {
 
     /// The assumptions, and what was not tried; a sentence each.
     pub fn conditions(&self, language: Language) -> Vec<String> {
-        self.sentences(self.assumptions.iter(), language)
+        let mut sentences = self.sentences(self.assumptions.iter(), language);
+        sentences.extend(self.note_on_counters(language));
+        sentences
+    }
+
+    /// Names the counters that were not compared.
+    pub fn note_on_counters(&self, language: Language) -> Option<String> {
+        let counters = &self.ignored_counters;
+        (!counters.is_empty()).then(|| texts::design_ignored_counters(language, &counters.join("`, `")))
     }
 
     /// The first doubt, then the conditions that the doubts do not repeat.

@@ -36,7 +36,7 @@ impl ItemIds {
     /// Each value is a [`Holder::Literal`], a [`Holder::Field`] of JSON, or the [`Holder::Column`] of an initial row.
     pub fn among(values: &[Holder], scenario: &Scenario) -> ItemIds {
         let program = &scenario.program;
-        let tables_of_totals = tables_of_totals(program);
+        let tables_of_totals = tables_of_totals(scenario);
         let shared_tables = &tables_of_totals | &tables_with_initial_rows(program);
 
         // Fields of one name are joined, so the `id` of a selected account would pass for that of the message.
@@ -165,9 +165,10 @@ fn writes(program: &Program) -> Vec<(Relation, &Statement)> {
 }
 
 /// The tables in which an update computes a result from its earlier value.
-pub(super) fn tables_of_totals(program: &Program) -> BTreeSet<Relation> {
+pub(super) fn tables_of_totals(scenario: &Scenario) -> BTreeSet<Relation> {
+    let program = &*scenario.program;
     let flow = ValueFlow::of(program);
-    let bookkeeping = flow.bookkeeping(program);
+    let bookkeeping = flow.bookkeeping(scenario);
     let mut tables = BTreeSet::new();
     for (table, statement) in writes(program) {
         let mut columns = updated_columns(statement).map(|column| Holder::Column(table, column));

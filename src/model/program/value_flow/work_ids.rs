@@ -114,7 +114,7 @@ fn keys_of_causes(scenario: &Scenario) -> Vec<Vec<Holder>> {
     let holders =
         |relation, names: &[&Name]| Vec::from_iter(names.iter().map(|name| holder_of(program, relation, name)));
     let (mut keys, mut causes) = (Vec::new(), polled_tables(program));
-    let totals = tables_of_totals(program);
+    let totals = tables_of_totals(scenario);
     for promise in &scenario.promises {
         let PromiseKind::Each {
             effect,
