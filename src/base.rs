@@ -23,6 +23,7 @@ pub mod fingerprint;
 pub(crate) mod generated_uuids;
 pub mod limits;
 pub(crate) mod meter;
+pub(crate) mod name_words;
 pub(crate) mod printable;
 pub(crate) mod sentences;
 pub(crate) mod short_names;

@@ -106,8 +106,6 @@ menu-name-spelling = { $kind ->
     [topic] Ein Name beginnt mit einem Buchstaben und hat bis zu 63 Buchstaben, Ziffern, `_`, `-` und `.`.
    *[other] Ein Name beginnt mit einem Buchstaben und hat bis zu 63 Buchstaben, Ziffern, `_` und `-`.
 }
-menu-takes-key = Mit dem Namen { $name } gilt es als Anbieter und kann einen Idempotenzschlüssel bekommen.
-menu-takes-no-key = Mit dem Namen { $name } gilt es als Nachricht an Menschen; ein Idempotenzschlüssel wird dafür nicht angeboten.
 menu-needed-by = { $name } bleibt, weil { $other } es braucht. Entferne oder ändere zuerst { $other }.
 menu-needed-in-line = { $name } bleibt, weil { $other } es in Zeile { $line } braucht. Ändere zuerst diese Zeile.
 menu-last-service = Ein System braucht mindestens einen Service.

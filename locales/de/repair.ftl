@@ -326,7 +326,8 @@ offer-nothing-fits = Keine bekannte Änderung passt auf diesen Entwurf, daher wu
 offer-no-repair = Die Suche fand keine Änderung, die den Fehler vollständig behebt.
 offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen. Eine Zeile wie `until 2min` oder ein früheres `until` kann helfen.
 offer-too-large = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Entwurf ist zu groß, oder es gibt zu viele mögliche Änderungen.
-offer-never-once = Wie die meisten Dienste, die Nachrichten an Menschen senden, nimmt { $party } keinen Idempotenzschlüssel an und erkennt daher keine Wiederholung. Nach einem Fehler geht die Nachricht doppelt hinaus oder gar nicht: Einen dritten Weg gibt es nicht.
+offer-never-once = Die meisten Dienste, die Nachrichten an Menschen senden, erkennen keine Wiederholung. Wenn { $party } keinen Idempotenzschlüssel annimmt, geht die Nachricht nach einem Fehler doppelt hinaus oder gar nicht: Einen dritten Weg gibt es nicht.
+offer-if-it-takes-key = falls { $party } einen Schlüssel annimmt
 offer-once-needs-key = „Genau einmal“ geht nur, wenn { $party } Wiederholungen am Schlüssel erkennt. Sonst wird der Aufruf nach einem Fehler wiederholt oder geht verloren.
 offer-heading = { $rule ->
     [outbox] Outbox einbauen

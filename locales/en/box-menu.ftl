@@ -115,8 +115,6 @@ menu-name-spelling = { $kind ->
     [topic] A name begins with a letter, and has up to 63 letters, digits, `_`, `-` and `.`.
    *[other] A name begins with a letter, and has up to 63 letters, digits, `_` and `-`.
 }
-menu-takes-key = With the name { $name } it counts as a provider, so it can take an idempotency key.
-menu-takes-no-key = With the name { $name } it counts as a message to people, so it is offered no idempotency key.
 # Arguments: $name, $other
 menu-needed-by = { $name } stays, because { $other } needs it. Remove or change { $other } first.
 # Arguments: $name, $other, $line

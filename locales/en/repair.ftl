@@ -365,7 +365,8 @@ offer-nothing-fits = No known change fits this design, so none was tried.
 offer-no-repair = The search found no change that repairs this design completely.
 offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes. A line such as `until 2min`, or an earlier `until`, can help.
 offer-too-large = The search for a repair reached its limit: the design is too large, or has too many possible changes.
-offer-never-once = Like most services that send messages to people, { $party } takes no idempotency key, and so cannot drop a repeat. After a failure the message goes out twice, or never: there is no third way.
+offer-never-once = Most services that send messages to people cannot drop a repeat. If { $party } takes no idempotency key, the message goes out twice after a failure, or never: there is no third way.
+offer-if-it-takes-key = if { $party } takes a key
 offer-once-needs-key = Nothing can give exactly once unless { $party } drops repeats by key. Without that, a failure repeats the call or loses it.
 # Arguments: $name, $rule
 offer-heading = { $rule ->

@@ -90,7 +90,11 @@ fn heading(offer: &Offer) -> String {
         .sibling
         .map(|preset| format!("preset {}; ", preset.id))
         .unwrap_or_default();
-    format!("{label}: {name} ({preset}crash points that hold: {counts})")
+    let condition = offer
+        .condition(LANGUAGE)
+        .map(|words| format!(", {words}"))
+        .unwrap_or_default();
+    format!("{label}: {name}{condition} ({preset}crash points that hold: {counts})")
 }
 
 /// Prints an offer without its difference, after `lead` and indented as far.

@@ -15,7 +15,7 @@ pub use event::{error, event, event_in, key_or_first_value, message_key, message
 pub(crate) use fault::fault_as_condition;
 pub(crate) use fault::fault_by_name;
 pub use fault::{fault, fault_filter, fault_kind, marker, missing_fault, missing_site, short_place};
-pub(crate) use mailers::{Mailers, is_mailer};
+pub(crate) use mailers::{Mailers, is_mailer, reaches_people};
 pub(crate) use places::{named_party, party, relation, with_capitals};
 pub(crate) use products::LeaseWord;
 pub(crate) use products::chosen_length;

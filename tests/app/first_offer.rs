@@ -86,7 +86,8 @@ fn a_mail_that_goes_out_twice_gets_its_choice_below_the_cure_of_all_else() {
 
     assert_eq!((&*list[2].only_way, &*remark), ("", ""));
     let folded = Vec::from_iter(list.iter().map(|change| change.is_folded));
-    assert_eq!(folded, [false, false, false, true, true]);
+    assert_eq!(folded, [false, false, false, true, true, false]);
+    assert!(list[5].name.ends_with(", if mailer takes a key"), "{:?}", list[5]);
 }
 
 #[test]

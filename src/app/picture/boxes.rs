@@ -2,7 +2,6 @@
 
 use crate::base::texts::{self, Language};
 use crate::base::xml::escaped;
-use crate::change::edits::building::can_take_key;
 use crate::export::picture::{Frame, Layout, Wiring};
 use crate::model::program::Program;
 use crate::model::program::part::Part;
@@ -33,10 +32,7 @@ pub(super) fn boxes(wiring: &Wiring, has_cards: bool, program: &Program, languag
             input: None,
             key: key.clone(),
             label: part.members(program).is_empty().then_some(label),
-            takes_additions: match part {
-                Part::Outside(_) => can_take_key(name),
-                _ => matches!(part, Part::Service(_) | Part::Queue(_)),
-            },
+            takes_additions: matches!(part, Part::Service(_) | Part::Queue(_) | Part::Outside(_)),
         });
         boxes.extend(
             wiring

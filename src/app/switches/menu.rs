@@ -71,8 +71,6 @@ pub(super) enum MenuNote {
     StatusNotRenamed(String, NameProblem),
     /// The name that a part has kept and the reason, in the menu that an addition has opened since.
     KeptName(String, Box<MenuNote>),
-    /// With its new name, an outside party can take an idempotency key, or no longer can.
-    TakesKey(bool),
     NotRemoved(Obstacle),
     NotAdded,
     /// The promise of a new consumer or reader has replaced that of the queue with this name.
@@ -231,10 +229,6 @@ impl Menu {
         }
         match building::renamed(&session.text, &session.loaded.current_scenario(), named, &name) {
             Ok((text, program)) => {
-                let takes_key = building::can_take_key(&name);
-                if matches!(named, Named::Part(Part::Outside(_))) && takes_key != building::can_take_key(old) {
-                    self.note = Some(MenuNote::TakesKey(takes_key));
-                }
                 let shown = self.part_in(session.loaded.program());
                 self.part = shown.map(|shown| shown.key(&program));
                 vec![Command::Edit(text.into())]

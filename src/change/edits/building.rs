@@ -42,11 +42,6 @@ use super::reading::editable::Editable;
 use crate::model::program::Scenario;
 use crate::model::program::part::Part;
 
-/// True if the name of this outside party lets it take an idempotency key.
-pub(crate) fn can_take_key(name: &str) -> bool {
-    !super::writing::keys::takes_no_key(name)
-}
-
 /// Returns each part with the first and the last line of its declaration, in the order of [`Part::all`].
 pub(crate) fn declared_lines(text: &str, scenario: &Scenario) -> Vec<(Part, u32, u32)> {
     let editable = Editable::new(text, scenario);

@@ -17,6 +17,7 @@ use crate::base::texts::{self, Language};
 use crate::base::translated::capitalised;
 use crate::base::value::Name;
 use crate::catalog::scenarios::Preset;
+use crate::judge::describe::reaches_people;
 use crate::judge::verdict::Verdict;
 use crate::search::{Assumption, CrashOutcomes, Doubt, DoubtKind, PointCount};
 use accepted_failure::AcceptedFailure;
@@ -200,7 +201,23 @@ impl Offer {
         let edits = self.edits_of_design().iter();
         let mut parts = Vec::from_iter(edits.map(|edit| self.services.heading(edit, language)));
         parts.extend(self.choice.iter().map(|choice| choice.phrase(language)));
+        parts.extend(self.condition(language));
         capitalised(&parts.join(", "))
+    }
+
+    /// "if mailer takes a key".
+    pub(crate) fn condition(&self, language: Language) -> Option<String> {
+        Some(texts::offer_if_it_takes_key(language, self.party_of_unlikely_key()?))
+    }
+
+    /// A party that reaches people, and gets an idempotency key by this offer.
+    pub(crate) fn party_of_unlikely_key(&self) -> Option<&Name> {
+        self.assumptions.iter().find_map(|assumption| match assumption {
+            Assumption::IdempotencyKey { party, .. } if reaches_people(party) => {
+                (self.sibling.is_none() && !self.earlier_assumptions.contains(assumption)).then_some(party)
+            }
+            _ => None,
+        })
     }
 
     /// True for a textbook form that changes several places. Its sentence only lists them.
@@ -218,7 +235,7 @@ impl Offer {
         self.choice.as_ref().is_some_and(|choice| choice.is_bundle)
     }
 
-    /// For a choice at a party without keys, the reason why nothing better exists.
+    /// For a choice at a party that reaches people, the reason why nothing better may exist.
     pub(crate) fn only_way(&self, language: Language) -> Option<String> {
         self.choice.as_ref()?.only_way(language)
     }

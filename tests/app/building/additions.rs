@@ -174,13 +174,13 @@ fn a_service_with_two_blocks_offers_each_by_its_trigger() {
 }
 
 #[test]
-fn a_mail_is_offered_no_key_and_a_provider_is() {
+fn a_mail_and_a_provider_have_the_switch_for_a_key() {
     let mut model = template(0);
-    for (kind, has_key) in [("mail", false), ("provider", true)] {
+    for kind in ["mail", "provider"] {
         let party = add(&mut model, "service:Shop", kind);
         let menu = open_menu(&mut model, &party);
         let mut entries = menu.groups.iter().flat_map(|group| &group.entries);
-        assert_eq!(entries.any(|entry| entry.key.starts_with("key:")), has_key, "{kind}");
+        assert!(entries.any(|entry| entry.key.starts_with("key:")), "{kind}");
     }
 }
 

@@ -83,15 +83,6 @@ fn a_name_that_is_taken_or_invalid_is_refused_with_the_reason() {
 }
 
 #[test]
-fn the_menu_says_if_a_name_changes_whether_a_party_takes_a_key() {
-    let mut model = preset("P2");
-    assert_eq!(rename(&mut model, "outside:bank", "stripe"), "");
-    assert!(rename(&mut model, "outside:stripe", "sms").contains("no idempotency key"));
-    assert!(rename(&mut model, "outside:sms", "bank").contains("can take an idempotency key"));
-    assert_eq!(model.session.text, preset("P2").session.text);
-}
-
-#[test]
 fn a_switch_leads_back_after_a_renaming() {
     let take = |model: &mut Model, key: &str, choice: &str| {
         update(model, SwitchesMessage::OpenDesign(Some(key.to_owned())));

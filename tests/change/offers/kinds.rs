@@ -397,7 +397,12 @@ fn an_e_mail_is_sent_perhaps_twice_or_perhaps_never() {
             remark.contains("takes no idempotency key") && remark.ends_with("there is no third way."),
             "{id}: {remark}"
         );
-        assert!(offers.iter().all(|offer| offer.kind != OfferKind::Repair), "{id}");
+        let before_choices = offers.iter().take_while(|offer| offer.kind != OfferKind::Choice);
+        assert_eq!(
+            before_choices.filter(|offer| offer.kind == OfferKind::Repair).count(),
+            0,
+            "{id}"
+        );
         let choices = offers.iter().filter(|offer| offer.kind == OfferKind::Choice);
         let choices: Vec<String> = choices.map(|offer| offer.name(Language::En)).collect();
         assert_eq!(choices, ["perhaps twice", "perhaps never"], "{id}");

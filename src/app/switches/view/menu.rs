@@ -288,8 +288,6 @@ fn sentence(note: &MenuNote, (part, name): (Part, &str), language: Language) -> 
         MenuNote::KeptName(kept, refusal) => {
             texts::menu_kept_name(language, kept, &sentence(refusal, (part, name), language))
         }
-        MenuNote::TakesKey(true) => texts::menu_takes_key(language, &name),
-        MenuNote::TakesKey(false) => texts::menu_takes_no_key(language, &name),
         MenuNote::NotRemoved(Obstacle::NeededBy(other)) => texts::menu_needed_by(language, &name, other),
         MenuNote::NotRemoved(Obstacle::NeededInLine(other, line)) => {
             texts::menu_needed_in_line(language, &name, other, line)

@@ -7,7 +7,6 @@ use super::refusal::Refusal;
 use super::refusing::refusing;
 use super::{callbacks, consumers, jobs, steps};
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::writing::keys::takes_no_key;
 use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
 
@@ -68,8 +67,7 @@ fn readers(editable: &Editable<'_>, queue: u16) -> Vec<Proposal> {
 }
 
 fn of_provider(editable: &Editable<'_>, party: u16) -> Vec<Proposal> {
-    let is_mail = takes_no_key(Part::Outside(party).name(&editable.scenario.program));
-    let Some(caller) = callbacks::caller_of(editable, party).filter(|_| !is_mail) else {
+    let Some(caller) = callbacks::caller_of(editable, party) else {
         return Vec::new();
     };
     vec![
@@ -90,9 +88,7 @@ fn refunds(editable: &Editable<'_>, queue: u16) -> Vec<Proposal> {
     let refund = |party| {
         Proposal::new(AdditionKind::Refund, refunding(editable, party).unwrap_or_default()).with(Part::Outside(party))
     };
-    let program = &editable.scenario.program;
-    let providers =
-        (0..program.outsides.len() as u16).filter(|party| !takes_no_key(Part::Outside(*party).name(program)));
+    let providers = 0..editable.scenario.program.outsides.len() as u16;
     providers.map(refund).collect()
 }
 

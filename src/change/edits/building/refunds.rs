@@ -8,7 +8,7 @@ use super::refusal::Refusal;
 use super::{names, steps};
 use crate::base::sorting::Inserting;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::writing::keys::takes_no_key;
+use crate::judge::describe::reaches_people;
 use crate::language::outline::Words;
 use crate::model::program::Relation;
 use crate::model::program::inputs::ServiceInput;
@@ -23,7 +23,7 @@ pub(super) fn refunding(editable: &Editable<'_>, provider: u16) -> Option<Vec<Dr
     let of_service = blocks.filter(|block| block.service == caller.service);
     let (undoing, working): (Vec<_>, Vec<_>) =
         of_service.partition(|block| refusal.item_at(editable, *block).is_some());
-    let is_refunded = providers(editable, &flow, &undoing).len() >= providers(editable, &flow, &working).len();
+    let is_refunded = providers(editable, &flow, &undoing).len() >= parties(&flow, &working).len();
 
     // A caller on the way to a refusal knows by its own row whether it has charged the item.
     let row = ItemRow::of_service(editable, caller.service).filter(|row| {
@@ -86,14 +86,16 @@ pub(super) fn asks_for_row(editable: &Editable<'_>, block: TriggerBlock) -> bool
     lines.any(|line| line.words.begins("if exists"))
 }
 
-/// The outside parties that these triggers call, without mail servers.
+/// The outside parties that these triggers call, without those that reach people: the news of a refusal is no refund.
 pub(super) fn providers(editable: &Editable<'_>, flow: &Flow<'_>, blocks: &[TriggerBlock]) -> BTreeSet<Relation> {
-    let is_provider = |target: &Relation| {
-        matches!(target, Relation::Outside(_)) && !takes_no_key(editable.scenario.program.short_relation_name(*target))
-    };
-    blocks
-        .iter()
-        .flat_map(|block| flow.targets(*block))
-        .filter(is_provider)
+    let mut parties = parties(flow, blocks);
+    parties.retain(|party| !reaches_people(editable.scenario.program.short_relation_name(*party)));
+    parties
+}
+
+fn parties(flow: &Flow<'_>, blocks: &[TriggerBlock]) -> BTreeSet<Relation> {
+    let targets = blocks.iter().flat_map(|block| flow.targets(*block));
+    targets
+        .filter(|target| matches!(target, Relation::Outside(_)))
         .inserted()
 }

@@ -1,6 +1,7 @@
 //! The spelling of names: which are valid, and the words that they consist of.
 
 use super::named::Named;
+use crate::base::name_words::{word_spans, words};
 use crate::base::translated::capitalised;
 use crate::model::program::part::Part;
 use std::ops::Range;
@@ -30,26 +31,6 @@ pub(super) fn is_well_spelled(named: Named, name: &str) -> bool {
 
 pub(super) fn is_in_word(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
-}
-
-/// The bytes of each word: `Mail` and `Worker` in `MailWorker` and `mail_worker`, `CRM` and `Relay` in `CRMRelay`.
-fn word_spans(name: &str) -> Vec<Range<usize>> {
-    let mut spans: Vec<Range<usize>> = Vec::new();
-    for (at, character) in name.char_indices().filter(|(_, character)| character.is_alphanumeric()) {
-        let end = at + character.len_utf8();
-        let is_within_capitals =
-            name[..at].ends_with(char::is_uppercase) && !name[end..].starts_with(char::is_lowercase);
-        let continues = !character.is_uppercase() || is_within_capitals;
-        match spans.last_mut() {
-            Some(word) if word.end == at && continues => word.end = end,
-            _ => spans.push(at..end),
-        }
-    }
-    spans
-}
-
-fn words(name: &str) -> impl Iterator<Item = &str> {
-    word_spans(name).into_iter().map(|span| &name[span])
 }
 
 /// A name as a part of other names: `order_service` for `OrderService`.

@@ -3,8 +3,7 @@
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
 use crate::change::edits::table::Weaker;
-use crate::change::edits::writing::keys::takes_no_key;
-use crate::judge::describe::is_mailer;
+use crate::judge::describe::{is_mailer, reaches_people};
 use crate::model::program::{Relation, Scenario};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,7 +11,7 @@ pub(crate) struct AcceptedFailure {
     weaker: Weaker,
     /// The outside parties and queues whose promises are weakened, each once.
     effects: Vec<String>,
-    /// The first outside party among them. Either all of them take a key, or none does.
+    /// The first outside party among them. Either all of them reach people, or none does.
     pub first_party: Option<Name>,
     /// The offer also mends a service that has no part in these effects.
     pub is_bundle: bool,
@@ -64,9 +63,9 @@ impl AcceptedFailure {
         self.weaker == Weaker::AtMostOne && !self.is_bundle
     }
 
-    /// The reason why nothing better exists, if the party takes no key.
+    /// The reason why nothing better may exist, if the party reaches people.
     pub fn only_way(&self, language: Language) -> Option<String> {
-        let party = self.first_party.as_ref().filter(|party| takes_no_key(party))?;
+        let party = self.first_party.as_ref().filter(|party| reaches_people(party))?;
         Some(texts::offer_never_once(language, party))
     }
 }

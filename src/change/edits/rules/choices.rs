@@ -2,6 +2,8 @@
 //!
 //! A *choice* weakens each promise that still breaks, so that the design holds. A *partial choice* weakens only the promise of the
 //! failure on show, where that has no cure, and leaves the other failures to later offers.
+//!
+//! A party that reaches people seldom takes a key, so its repeats count as having no cure here. Its key is offered behind the choices.
 
 use super::preferences::{AMONG_CHOICES, best_first};
 use crate::base::value::Name;
@@ -9,7 +11,7 @@ use crate::change::edits::design::candidate::Proposal;
 use crate::change::edits::design::swept::Swept;
 use crate::change::edits::offer::service_cure::{edited_service, makers_of, spans_services};
 use crate::change::edits::table::{EditRole, Weaker, exactly_once_at, is_once_in_unread_queue};
-use crate::change::edits::writing::keys::takes_no_key;
+use crate::judge::describe::reaches_people;
 use crate::judge::verdict::{BrokenHow, Verdict};
 use crate::model::program::FaultKind;
 use crate::model::program::FindingKind::{Blocked, Duplicate, Lost, Stuck};
@@ -65,14 +67,22 @@ pub(super) fn is_partial_choice(original: &Swept, design: &Swept, (weaker, promi
     design.failures().is_subset(&allowed) && design.verdicts().iter().all(|verdict| verdict.kind().is_some())
 }
 
-/// The promise of the failure on show, if only a crash repeats a call there and the party takes no key.
+/// The promise of the failure on show, if only a crash repeats a call there and the party reaches people.
 /// A repetition that needs no crash is a flaw of the design, and is not accepted on its own.
 pub(crate) fn promise_without_cure(original: &Swept) -> Option<usize> {
     let (promise, kind) = original.candidate.run.shown_failure()?;
     let party = exactly_once_at(original.scenario(), promise)?;
     let repeats_anyway = |way: &WayToFail| way.how() == (promise, Duplicate) && way.crashed.is_none();
     let needs_crash = original.candidate.has_fault(FaultKind::Crash) && !original.ways.iter().any(repeats_anyway);
-    (kind == Duplicate && needs_crash && takes_no_key(party)).then_some(promise)
+    (kind == Duplicate && needs_crash && reaches_people(party)).then_some(promise)
+}
+
+/// True if the edits give a key to a party that reaches people.
+pub(crate) fn has_unlikely_key(original: &Swept, design: &Swept) -> bool {
+    let (before, after) = (&original.scenario().program, &design.scenario().program);
+    before.outsides.iter().zip(&after.outsides).any(|(old, new)| {
+        reaches_people(&old.record.name) && old.record.uniques.is_empty() && !new.record.uniques.is_empty()
+    })
 }
 
 /// True if a choice also mends a service that has no part in the effects whose promises it weakens.
@@ -98,10 +108,10 @@ pub(super) fn is_choice(design: &Swept, weaker: Weaker) -> bool {
     holds_if_weakened(design, weaker) && !weakens_more_than_needed(design)
 }
 
-/// A party that takes no key leaves only the choice. That must not also accept the failure of a party which has a cure.
+/// The choice for a party that reaches people must not also accept the failure of a party which has a cure.
 fn weakens_more_than_needed(design: &Swept) -> bool {
     let has_no_cure =
-        |promise: &usize| exactly_once_at(design.scenario(), *promise).is_some_and(|party| takes_no_key(party));
+        |promise: &usize| exactly_once_at(design.scenario(), *promise).is_some_and(|party| reaches_people(party));
     design.broken.iter().any(has_no_cure) && !design.broken.iter().all(has_no_cure)
 }
 
@@ -110,7 +120,7 @@ pub(crate) fn party_to_get_key(design: &Swept) -> Option<&Name> {
     if !weakens_more_than_needed(design) || !holds_if_weakened(design, Weaker::AtLeastOne) {
         return None;
     }
-    weakened_parties(design).find(|party| !takes_no_key(party))
+    weakened_parties(design).find(|party| !reaches_people(party))
 }
 
 /// True if the design works without faults, and fails only in the way that the weaker promise accepts at an outside party. As it is,
@@ -130,13 +140,13 @@ fn holds_if_weakened(design: &Swept, weaker: Weaker) -> bool {
         && design.broken.iter().all(is_elsewhere)
 }
 
-/// The number of promises that a design breaks, without those whose repeats no edit of it can prevent: at a party that takes no key,
+/// The number of promises that a design breaks, without those whose repeats no edit of it can prevent: at a party that reaches people,
 /// and in a queue that nobody reads.
 pub(super) fn other_flaws(design: &Swept) -> usize {
     let scenario = design.scenario();
     let has_no_cure = |(promise, kind): &BrokenHow| {
-        let takes_no_key = exactly_once_at(scenario, *promise).is_some_and(|party| takes_no_key(party));
-        *kind == Duplicate && (takes_no_key || is_once_in_unread_queue(scenario, *promise))
+        let is_message = exactly_once_at(scenario, *promise).is_some_and(|party| reaches_people(party));
+        *kind == Duplicate && (is_message || is_once_in_unread_queue(scenario, *promise))
     };
     let failures = design.failures().into_iter().filter(|failure| !has_no_cure(failure));
     let mut promises = Vec::from_iter(failures.map(|(promise, _)| promise));
@@ -149,7 +159,7 @@ pub(crate) fn leaves_only_choices(design: &Swept) -> bool {
     design.holds() || !design.broken.is_empty() && other_flaws(design) == 0
 }
 
-/// The first outside party at which a choice weakens the promise. Either all of them take a key, or none does.
+/// The first outside party at which a choice weakens the promise. Either all of them reach people, or none does.
 pub(crate) fn party_of_choice(design: &Swept) -> Option<Name> {
     weakened_parties(design).next().cloned()
 }

@@ -21,6 +21,7 @@ pub(crate) enum OfferRank {
     OnlyChoice,
     FixOfOtherFailure,
     Bundle,
+    UnlikelyKey,
     PlainOtherDesign,
     Guess,
     CostlyStep,
@@ -45,7 +46,7 @@ impl OfferRank {
 pub(crate) struct ListFacts<'o> {
     /// That of the original.
     pub program: &'o Program,
-    /// The party of the choices takes no key.
+    /// The party of the choices reaches people.
     pub is_choice_first: bool,
     pub has_partial_choice: bool,
 }
@@ -62,6 +63,7 @@ type RankRule = (&'static str, OfferRank, fn(&RankedOffer<'_>) -> bool);
 /// The first that applies decides.
 const RANK_RULES: &[RankRule] = &[
     ("textbook-form-first", OfferRank::TextbookForm, is_partial_textbook_form),
+    ("party-may-lack-key", OfferRank::UnlikelyKey, has_unlikely_key),
     ("broker-may-lack-feature", OfferRank::Guess, relies_on_guess),
     ("lock-ends-race", OfferRank::PartialFix, ends_race_by_lock),
     ("fix-is-costly", OfferRank::CostlyStep, is_costly_fix),
@@ -110,6 +112,10 @@ fn is_partial_textbook_form(ranked: &RankedOffer<'_>) -> bool {
     ranked.kind == OfferKind::Step && ranked.offer.is_textbook_form
 }
 
+fn has_unlikely_key(ranked: &RankedOffer<'_>) -> bool {
+    ranked.offer.party_of_unlikely_key().is_some()
+}
+
 /// Few brokers drop copies, so a cure that asks this of a broker without a product is not known to be complete.
 fn relies_on_guess(ranked: &RankedOffer<'_>) -> bool {
     let is_guess = |assumption: &Assumption| match assumption {
@@ -149,7 +155,7 @@ fn is_bundle_beside_plain_choice(ranked: &RankedOffer<'_>) -> bool {
     ranked.offer.is_bundle() && ranked.list.has_partial_choice
 }
 
-/// The party accepts no idempotency key, so nothing better exists.
+/// The party probably takes no idempotency key, and then nothing better exists.
 fn is_only_choice(ranked: &RankedOffer<'_>) -> bool {
     ranked.kind == OfferKind::Choice && ranked.list.is_choice_first
 }

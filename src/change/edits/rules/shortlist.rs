@@ -1,6 +1,6 @@
 //! The *shortlist*: the designs that wait for the thorough check, for each slot in the list of offers. The first that passes takes its slot.
 
-use super::choices::other_flaws;
+use super::choices::{has_unlikely_key, other_flaws};
 use super::choices::{
     is_bundle, is_choice, is_partial_choice, partial_choices, promise_without_cure, weaker_promises, whole_choices,
 };
@@ -142,6 +142,10 @@ impl Shortlisted {
 
 /// Returns the shortlist of all slots except `InternalRepair`, the best of each slot first. If `repair` is given, it has only partial fixes towards it.
 pub(crate) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&str]>) -> Vec<Shortlisted> {
+    let (keyed, others): (Vec<_>, Vec<_>) = tried
+        .iter()
+        .cloned()
+        .partition(|design| has_unlikely_key(original, design));
     let mut shortlist = Vec::new();
     let mut add = |slot: OfferSlot, mut designs: Vec<&Rc<Swept>>| {
         designs.retain(|design| is_worth_its_price(slot, design, original, tried));
@@ -149,32 +153,42 @@ pub(crate) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
         shortlist.extend(best.map(|design| Shortlisted::Edited(slot, Rc::clone(design))));
     };
     if repair.is_some() {
-        add(OfferSlot::PartialFix, partial_fixes(original, tried, repair));
+        add(OfferSlot::PartialFix, partial_fixes(original, &others, repair));
         return shortlist;
     }
 
-    add(OfferSlot::AssumingRepair, repairs(original, tried, is_assuming));
-    add(OfferSlot::LesserRepair, repairs(original, tried, is_lesser));
-    add(OfferSlot::PartialFix, partial_fixes(original, tried, None));
+    add(OfferSlot::AssumingRepair, repairs(original, &others, is_assuming));
+    add(OfferSlot::LesserRepair, repairs(original, &others, is_lesser));
+    add(OfferSlot::PartialFix, partial_fixes(original, &others, None));
     // A design that keeps its promises needs no weaker one, and another design may have the same doubt.
-    if original.candidate.counts_doubts {
-        return shortlist;
-    }
-    let choices =
-        Vec::from_iter(weaker_promises(original).map(|weaker| (weaker, whole_choices(original, tried, weaker))));
-    for (weaker, whole) in &choices {
-        if let Some(promise) = promise_without_cure(original)
-            && whole.first().is_none_or(|best| is_bundle(original, best))
-        {
-            let designs = partial_choices(original, tried, (*weaker, promise));
-            add(OfferSlot::PartialChoice(*weaker, promise), designs);
+    let keeps_promises = original.candidate.counts_doubts;
+    if !keeps_promises {
+        for (slot, designs) in choices(original, &others) {
+            add(slot, designs);
         }
     }
-    for (weaker, whole) in choices {
-        add(OfferSlot::Choice(weaker), whole);
+    add(OfferSlot::AssumingRepair, repairs(original, &keyed, is_assuming));
+    add(OfferSlot::PartialFix, partial_fixes(original, &keyed, None));
+    if !keeps_promises {
+        shortlist.extend(other_designs(original).into_iter().map(Shortlisted::OtherDesign));
     }
-    shortlist.extend(other_designs(original).into_iter().map(Shortlisted::OtherDesign));
     shortlist
+}
+
+/// The designs for each slot of a choice, the partial choices first.
+fn choices<'t>(original: &'t Rc<Swept>, tried: &'t [Rc<Swept>]) -> Vec<(OfferSlot, Vec<&'t Rc<Swept>>)> {
+    let (mut partial, mut whole) = (Vec::new(), Vec::new());
+    for weaker in weaker_promises(original) {
+        let designs = whole_choices(original, tried, weaker);
+        if let Some(promise) = promise_without_cure(original)
+            && designs.first().is_none_or(|best| is_bundle(original, best))
+        {
+            let slot = OfferSlot::PartialChoice(weaker, promise);
+            partial.push((slot, partial_choices(original, tried, (weaker, promise))));
+        }
+        whole.push((OfferSlot::Choice(weaker), designs));
+    }
+    [partial, whole].concat()
 }
 
 /// True for the textbook form of a design that fails only by a crash. Other timings and items are then left to the whole check of the
@@ -202,7 +216,9 @@ pub(crate) fn slot_of_textbook_form(original: &Swept, design: &Swept) -> Option<
 pub(crate) fn for_shown_failure(original: &Swept, mut shortlist: Vec<Shortlisted>) -> Vec<Shortlisted> {
     shortlist.retain(|shortlisted| match shortlisted {
         Shortlisted::Edited(slot, _) if slot.weaker().is_some() => promise_without_cure(original).is_some(),
-        Shortlisted::Edited(_, design) => !design.proposal().has_trait(EditTrait::NeedsRareBroker),
+        Shortlisted::Edited(_, design) => {
+            !design.proposal().has_trait(EditTrait::NeedsRareBroker) && !has_unlikely_key(original, design)
+        }
         Shortlisted::OtherDesign(_) => false,
     });
     let is_plain = |shortlisted: &Shortlisted| shortlisted.design().is_some_and(|design| !is_costly(design));

@@ -16,7 +16,7 @@ use crate::change::edits::rules::rank::{ListFacts, OfferRank, rank};
 use crate::change::edits::rules::shortlist::{self, OfferSlot, Shortlisted};
 use crate::change::edits::rules::vetoes;
 use crate::change::edits::table::{EditTrait, Weaker};
-use crate::change::edits::writing::keys::takes_no_key;
+use crate::judge::describe::reaches_people;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
 use crate::search::{CheckState, DesignCheck};
 use std::rc::Rc;
@@ -212,7 +212,7 @@ impl Findings {
         if is_doubtful {
             offer.kind = OfferKind::Step;
         }
-        if offer.kind == OfferKind::Repair {
+        if offer.kind == OfferKind::Repair && offer.party_of_unlikely_key().is_none() {
             // It replaces a partial fix of the same name, and a textbook form that it completes.
             let mut open = self.offers.split_off(self.settled);
             let is_part =
@@ -278,7 +278,7 @@ impl Findings {
         let is_partial_choice = |offer: &Offer| offer.choice.is_some() && offer.partial_result.is_some();
         ListFacts {
             program: &self.original.scenario().program,
-            is_choice_first: self.party_of_choice.as_deref().is_some_and(takes_no_key),
+            is_choice_first: self.party_of_choice.as_deref().is_some_and(reaches_people),
             has_partial_choice: self.offers.iter().any(is_partial_choice),
         }
     }
@@ -288,7 +288,7 @@ impl Findings {
         if self.exploration.is_some() {
             return;
         }
-        let is_choice_first = self.party_of_choice.as_deref().map(takes_no_key);
+        let is_choice_first = self.party_of_choice.as_deref().map(reaches_people);
         let waiting = self
             .shortlist
             .iter()
@@ -316,8 +316,9 @@ impl Findings {
             }
             _ => None,
         })?;
-        let may_rank_lower =
-            design.candidate.holds_locks_longer() || design.proposal().has_trait(EditTrait::NeedsRareBroker);
+        let may_rank_lower = design.candidate.holds_locks_longer()
+            || design.proposal().has_trait(EditTrait::NeedsRareBroker)
+            || choices::has_unlikely_key(&self.original, design);
         let is_unlikely = design.is_no_known_cure(&self.original)
             || vetoes::forbids_offer(self.original.scenario(), design.scenario(), false);
         (!may_rank_lower && !is_unlikely).then_some((slot, design))

@@ -4,8 +4,8 @@ use super::findings::Findings;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
 use crate::change::edits::offer::OfferKind;
-use crate::change::edits::writing::keys::takes_no_key;
 use crate::engine::simulation::trace::Ended;
+use crate::judge::describe::reaches_people;
 
 /// The sentence above a list of offers, or in its place.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,7 +64,9 @@ pub(crate) fn final_remark(findings: &Findings, ended: Ended, is_cut: bool) -> O
         return None;
     }
     let offers = &findings.offers;
-    let has_repair = offers.iter().any(|offer| offer.kind_if_checked() == OfferKind::Repair);
+    let has_repair = offers
+        .iter()
+        .any(|offer| offer.kind_if_checked() == OfferKind::Repair && offer.party_of_unlikely_key().is_none());
     if let Some(remark) = remark_on_exactly_once(findings, has_repair) {
         return Some(remark);
     }
@@ -89,9 +91,9 @@ pub(crate) fn final_remark(findings: &Findings, ended: Ended, is_cut: bool) -> O
 
 fn remark_on_exactly_once(findings: &Findings, has_repair: bool) -> Option<OfferRemark> {
     let party = findings.party_of_choice.clone()?;
-    let may_take_key = !takes_no_key(&party);
+    let may_take_key = !reaches_people(&party);
 
-    // For a failure without any fault it would point away from the cure, unless the party never takes a key.
+    // For a failure without any fault it would point away from the cure, unless the party seldom takes a key.
     let fails_without_fault = findings.original.candidate.undisturbed.kind().is_some();
     if fails_without_fault && (has_repair || may_take_key) {
         return None;

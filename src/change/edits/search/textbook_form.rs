@@ -1,5 +1,5 @@
 //! The *textbook form*: each handler does its inbox entry, its work and its outbox rows in one transaction, and then
-//! acknowledges. Each party that can take a key has one. A status that a message could overtake only moves forward.
+//! acknowledges. Each party that is likely to take a key has one. A status that a message could overtake only moves forward.
 //!
 //! Engineers do not search for this repair, so it is written at once: each of its edits, in each handler that needs it. A handler stays
 //! as it is where an edit would meet a veto.

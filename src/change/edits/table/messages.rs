@@ -54,11 +54,9 @@ pub fn message_group(editable: &Editable<'_>) -> Vec<String> {
     let keyed = |line: &Block<'_>| {
         let fields = action(line).inside()?;
         let items = fields.items();
-        let ids = items
-            .iter()
-            .map(|item| item[0].text)
-            .filter(|name| name.ends_with("_id"));
-        let mut names = ordered_by.into_iter().chain(ids).chain(["id"]);
+        let all = items.iter().map(|item| item[0].text);
+        let ids = all.clone().filter(|name| name.ends_with("_id"));
+        let mut names = ordered_by.into_iter().chain(ids).chain(["id"]).chain(all);
         let value = editable.code(names.find_map(|name| field(fields, name))?);
         Some(editable.appended(fields, &format!(", key = {value}")))
     };

@@ -11,9 +11,9 @@ use crate::change::edits::reading::words::{does, encloses};
 use crate::change::edits::switches::{LAST, SwitchKind, set_to};
 use crate::change::edits::switches::{lacks_inbox, with_inbox, with_inbox_behind_begin};
 use crate::change::edits::writing::borders::{with_rollbacks, with_transactions_in_caller};
-use crate::change::edits::writing::keys::takes_no_key;
 use crate::change::edits::writing::one_transaction::enclosed;
 use crate::change::edits::writing::work_ids::with_id_known;
+use crate::judge::describe::reaches_people;
 use crate::language::outline::{Block, Words};
 use crate::model::expression::Expr;
 use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
@@ -104,7 +104,8 @@ pub(super) fn with_changed(
         .filter(move |text| !blocks.iter().all(|lines| text.contains(lines)))
 }
 
-/// A party needs a key if a promise forbids a second call, and its caller can run again.
+/// A party needs a key if a promise forbids a second call, and its caller can run again. One that reaches people seldom takes a key,
+/// so that is an offer of its own.
 pub fn key(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     let repeated = editable.facts_of(trigger).filter(|block| !block.is_input());
     let targets = repeated
@@ -112,6 +113,7 @@ pub fn key(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
         .flat_map(|block| &block.steps)
         .flat_map(StepFacts::targets);
     let keyed = |target| match target {
+        _ if reaches_people(editable.scenario.program.short_relation_name(target)) => None,
         Relation::Outside(index) if promised_counts(editable, target).any(|count| count != EffectCount::AtLeastOne) => {
             with_party_keyed(editable, index)
         }
@@ -120,12 +122,13 @@ pub fn key(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     targets.filter_map(keyed).collect()
 }
 
-/// True for a mail whose author has chosen "perhaps never". A relay would turn that into "perhaps twice".
+/// True for a call without a key whose author has chosen "perhaps never". A relay would turn that into "perhaps twice".
 fn may_be_lost(editable: &Editable<'_>, request: &Block<'_>) -> bool {
+    let outsides = &editable.scenario.program.outsides;
     let mut targets = editable.steps_at(request).flat_map(StepFacts::targets);
     targets.any(|target| {
-        let has_no_key = matches!(target, Relation::Outside(_))
-            && takes_no_key(editable.scenario.program.short_relation_name(target));
+        let has_no_key =
+            matches!(target, Relation::Outside(party) if outsides[usize::from(party)].record.uniques.is_empty());
         has_no_key && promised_counts(editable, target).any(|count| count == EffectCount::AtMostOne)
     })
 }

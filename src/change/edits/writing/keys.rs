@@ -4,22 +4,10 @@ use crate::change::edits::reading::editable::Editable;
 use crate::language::outline::{Block, Splice, Word, Words};
 use crate::model::program::Relation;
 
-/// True if the name is that of a party which cannot drop repeats, such as a mail server.
-pub fn takes_no_key(party: &str) -> bool {
-    let party = party.to_lowercase();
-    let lines = include_str!("../without_key.txt")
-        .lines()
-        .filter(|line| !line.starts_with('#'));
-    lines.flat_map(str::split_whitespace).any(|word| match word.len() {
-        ..4 => party.split('_').any(|part| part == word),
-        _ => party.contains(word),
-    })
-}
-
-/// Adds a unique key to the outside party at this index. `None` if it already has one or accepts no idempotency key.
+/// Adds a unique key to the outside party at this index. `None` if it already has one.
 pub fn with_key(editable: &Editable<'_>, index: u16, party: &Block<'_>) -> Option<Splice> {
     let outside = editable.scenario.program.outsides.get(usize::from(index))?;
-    if takes_no_key(party.name()) || !outside.record.uniques.is_empty() {
+    if !outside.record.uniques.is_empty() {
         return None;
     }
     let columns = party.words.inside().unwrap_or_default().items();

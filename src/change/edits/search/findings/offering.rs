@@ -103,6 +103,7 @@ impl Findings {
         self.offers
             .iter()
             .filter(holds)
+            .filter(|other| other.party_of_unlikely_key().is_none())
             .all(|other| is_better && !other.assumptions.is_empty())
     }
 
