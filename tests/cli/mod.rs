@@ -8,6 +8,7 @@ mod examples;
 mod files;
 mod lesson;
 mod long_runs;
+mod names;
 pub(crate) mod open;
 mod repairs;
 mod share;

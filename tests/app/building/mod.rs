@@ -4,6 +4,7 @@ mod additions;
 mod called_services;
 mod connections;
 mod menus;
+mod misleading_names;
 mod own_names;
 mod paired_fields;
 mod random_builder;
@@ -80,6 +81,13 @@ fn offered(menu: &MenuView) -> Vec<AdditionView> {
     menu.additions
         .iter()
         .flat_map(|group| group.additions.clone())
+        .collect()
+}
+
+fn kinds(model: &mut Model, part: &str) -> Vec<&'static str> {
+    offered(&open_menu(model, part))
+        .iter()
+        .map(|addition| addition.kind)
         .collect()
 }
 

@@ -26,13 +26,6 @@ fn saga() -> Model {
     model
 }
 
-fn kinds(model: &mut Model, part: &str) -> Vec<&'static str> {
-    offered(&open_menu(model, part))
-        .iter()
-        .map(|addition| addition.kind)
-        .collect()
-}
-
 fn assert_ends_green(model: &mut Model, offers_max: usize) {
     assert_eq!(broken_promises(&model.session.text), [""; 0]);
     assert_no_flaws(model);
@@ -98,7 +91,7 @@ fn a_provider_calls_back_and_that_starts_a_parcel_and_a_mail() {
         &model,
         "status = 'paid' where id = :m.order_id and status in ('new')\n    publish events",
     );
-    assert_eq!(kinds(&mut model, "outside:mailer"), [""; 0]);
+    assert_eq!(kinds(&mut model, "outside:mailer"), ["callback"]);
     assert_ends_green(&mut model, 2);
     assert_has_lines(&model, "  queue hooks lease 30s order any\n");
 }
