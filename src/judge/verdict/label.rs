@@ -262,11 +262,14 @@ pub(crate) fn singular(name: &str) -> Option<String> {
     const RULES: [(&str, Option<(usize, &str)>); 5] = [
         ("series species ss us is", Some((0, ""))),
         (
-            "ries ities arties lties nties cies plies milies nies copies bodies",
+            "ries ities arties lties nties cies plies milies anies copies bodies",
             Some((3, "y")),
         ),
         ("sses shes tches nches rches xes atuses buses", Some((2, ""))),
-        ("ies ches zzes oes lves yses iases ndices trices nuses", None),
+        (
+            "ies ches zzes oes lves yses iases ndices trices nuses ruses puses",
+            None,
+        ),
         ("s", Some((1, ""))),
     ];
     if NOT_PLURAL.split(' ').any(|word| name.rsplit('_').next() == Some(word)) {
