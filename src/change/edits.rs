@@ -14,6 +14,9 @@
 //! | `building` | additions, renamings and removals |
 //! | `instructions` | the difference of two designs as steps for a team |
 //!
+//! An edit asks the `Design` what the program does, and finds the place of its change by the words of the outline. The syntax tree would
+//! make only a condition of SQL easier to take apart: it has neither the lines nor the clauses as they were typed.
+//!
 //! A repair must not edit a promise, and no offer may remove the causes of a promise: the promise would then hold trivially.
 
 pub(crate) mod building;

@@ -188,7 +188,7 @@ impl RunResult<'_> {
             suggestions: suggestions(self.text, self.scenario, &self.assessment, &broken),
             spellings: spelling_notes(&self.scenario.program, worst, Language::En),
             broken,
-            assumptions: database_assumptions(self.text, &self.scenario.program, Language::En),
+            assumptions: database_assumptions(self.text, self.scenario, Language::En),
             ..RunRemarks::default()
         };
         if !self.trace.can_be_swept() {

@@ -22,7 +22,6 @@ mod reading;
 pub(crate) mod routes;
 mod service;
 pub mod settings;
-mod status_columns;
 pub(crate) mod table_access;
 pub(crate) mod value_flow;
 

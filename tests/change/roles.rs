@@ -108,3 +108,13 @@ fn a_review_calls_an_inbox_that_the_user_has_typed_an_inbox() {
     // The SQL of the textbook has other columns than the table that was checked.
     assert!(!review.contains("create table seen"), "{review}");
 }
+
+#[test]
+fn a_queue_with_the_name_of_a_clause_gets_its_inbox() {
+    for name in ["batch", "parallel", "prefetch"] {
+        let first = offers(&input("pasted-no-repair").replace("orders", name))
+            .into_iter()
+            .next();
+        assert_eq!(first.map(|offer| offer.edits), Some(vec!["inbox"]), "{name}");
+    }
+}

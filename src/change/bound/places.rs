@@ -230,7 +230,7 @@ fn interval<'t>(
 fn last_part<'t>(words: &[Word<'t>]) -> Option<&'t str> {
     match words {
         [_, dot, name, ..] if dot.is(".") => Some(name.text),
-        [name, ..] if matches!(name.kind, WordKind::Name | WordKind::Quoted) => Some(name.text.trim_matches('"')),
+        [name, ..] if matches!(name.kind, WordKind::Name | WordKind::Quoted) => Some(name.name()),
         _ => None,
     }
 }

@@ -40,7 +40,7 @@ pub(super) use {
     ack::{FIRST, LAST},
     declarations::renewal,
     inbox::{SAME, lacks_inbox, with_inbox_behind_begin},
-    locks::WAIT,
+    locks::{SKIP, WAIT},
     mark::{AFTER, BEFORE},
     record::{with_set_aside_changed, without_outdated_marks},
     site::ON,
@@ -162,7 +162,12 @@ pub(super) fn with_joined_inbox(editable: &Editable<'_>) -> Vec<String> {
 }
 
 /// Returns a text for each switch of a kind whose current choice passes `accepts`, with that switch set to `choice`.
-fn set_where(editable: &Editable<'_>, kind: SwitchKind, choice: &str, accepts: impl Fn(&str) -> bool) -> Vec<String> {
+pub(super) fn set_where(
+    editable: &Editable<'_>,
+    kind: SwitchKind,
+    choice: &str,
+    accepts: impl Fn(&str) -> bool,
+) -> Vec<String> {
     let bodies = editable.bodies();
     sites::sites(kind, editable, &bodies)
         .iter()
@@ -176,9 +181,7 @@ fn set_where(editable: &Editable<'_>, kind: SwitchKind, choice: &str, accepts: i
 pub(super) fn with_lasting_lock(editable: &Editable<'_>) -> Vec<String> {
     let bodies = editable.bodies();
     let sites = sites::sites(SwitchKind::Locks, editable, &bodies);
-    let locked = sites
-        .iter()
-        .filter(|site| [WAIT, locks::SKIP].contains(&&*site.current));
+    let locked = sites.iter().filter(|site| [WAIT, SKIP].contains(&&*site.current));
     let ending = locked.filter(|site| {
         let mut lines = editable.service_blocks();
         lines.any(|line| line.line == site.line && editable.transaction_at(line, None).is_none())

@@ -1,95 +1,54 @@
-//! Relations that each trigger's block reads and writes, as the program's code says it.
+//! Tells from the code of a design which relation can cause which other.
 
-use crate::base::sorting::Inserting;
 use crate::model::program::design::{BlockFacts, Design};
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Exhausted, Relation, Request, TriggerKind};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The code of one trigger.
-struct ProgramBlock {
-    /// Only a request from outside starts it, and that request is not repeated.
-    is_request: bool,
-    reads: BTreeSet<Relation>,
-    writes: BTreeSet<Relation>,
-    /// Called handlers: service and trigger.
-    calls: Vec<(u16, u16)>,
-}
+type Relations = BTreeSet<Relation>;
 
 /// Pairs of relations of which the first can cause the second.
+#[derive(Default)]
 pub(super) struct Blocks {
     /// Queues with a receiver, and tables that a service follows or selects from.
-    pub read: BTreeSet<Relation>,
+    pub read: Relations,
     /// Relations that only requests from outside write.
-    pub requested: BTreeSet<Relation>,
+    pub requested: Relations,
     /// Maps each table or queue to the relations that its consumers write.
-    by_readers: BTreeMap<Relation, BTreeSet<Relation>>,
+    by_readers: BTreeMap<Relation, Relations>,
     /// Extends `by_readers` by the relations that one trigger writes together.
-    later: BTreeMap<Relation, BTreeSet<Relation>>,
+    later: BTreeMap<Relation, Relations>,
     /// The same by way of others, for the causes that were asked for.
-    reached: RefCell<BTreeMap<Relation, BTreeSet<Relation>>>,
+    reached: RefCell<BTreeMap<Relation, Relations>>,
 }
 
 impl Blocks {
     pub fn of(design: &Design<'_>) -> Blocks {
-        let program = &design.scenario.program;
-        let mut blocks: BTreeMap<(u16, u16), ProgramBlock> = BTreeMap::new();
-        for facts in &design.blocks {
-            blocks.insert((facts.block.service, facts.block.trigger), ProgramBlock::of(facts));
-        }
-        // Handlers can call handlers: each round adds one level.
-        for _ in 0..blocks.len().min(8) {
-            let sets = |id: &(u16, u16)| blocks.get(id).map(|block| (block.reads.clone(), block.writes.clone()));
-            let called: Vec<_> = blocks
-                .iter()
-                .map(|(id, block)| (*id, block.calls.iter().filter_map(sets).collect::<Vec<_>>()))
-                .collect();
-            for (id, called) in called {
-                let Some(block) = blocks.get_mut(&id) else { continue };
-                for (reads, writes) in called {
-                    block.reads.extend(reads);
-                    block.writes.extend(writes);
-                }
+        let (mut blocks, mut written_unasked) = (Blocks::default(), Relations::new());
+        for block in &design.blocks {
+            let (reads, writes) = reads_and_writes(design, block);
+            // A service can keep in its memory what one trigger reads, and write it in another one.
+            let mut consequences = writes.clone();
+            if !block.service.memory.is_empty() {
+                let siblings = design.blocks_of(block.block.service);
+                consequences.extend(siblings.flat_map(|sibling| reads_and_writes(design, sibling).1));
+            }
+            for read in &reads {
+                blocks.by_readers.entry(*read).or_default().extend(&consequences);
+                blocks.later.entry(*read).or_default().extend(&consequences);
+            }
+            for written in &writes {
+                blocks.later.entry(*written).or_default().extend(&writes);
+            }
+            blocks.read.extend(reads);
+            match block.is_input() || block.is_handler() {
+                true => blocks.requested.extend(writes),
+                false => written_unasked.extend(writes),
             }
         }
-        let mut later: BTreeMap<Relation, BTreeSet<Relation>> = BTreeMap::new();
-        for block in blocks.values() {
-            for relation in &block.reads {
-                later.entry(*relation).or_default().extend(&block.writes);
-            }
-        }
-        // A service can keep in its memory what one trigger reads, and write it in another one.
-        for (number, _) in (0..)
-            .zip(&program.services)
-            .filter(|(_, service)| !service.memory.is_empty())
-        {
-            let of_service = || blocks.range((number, 0)..=(number, u16::MAX)).map(|(_, block)| block);
-            for read in of_service().flat_map(|block| &block.reads) {
-                later
-                    .entry(*read)
-                    .or_default()
-                    .extend(of_service().flat_map(|block| &block.writes));
-            }
-        }
-        let by_readers = later.clone();
-        for block in blocks.values() {
-            for relation in &block.writes {
-                later.entry(*relation).or_default().extend(&block.writes);
-            }
-        }
-        let written_by = |is_request: bool| {
-            let blocks = blocks.values().filter(move |block| block.is_request == is_request);
-            blocks
-                .flat_map(|block| block.writes.iter().copied())
-                .inserted::<BTreeSet<_>>()
-        };
-        Blocks {
-            read: blocks.values().flat_map(|block| block.reads.iter().copied()).inserted(),
-            requested: &written_by(true) - &written_by(false),
-            by_readers,
-            later,
-            reached: RefCell::default(),
-        }
+        blocks.requested.retain(|relation| !written_unasked.contains(relation));
+        blocks
     }
 
     /// Returns true if the same code writes both.
@@ -123,26 +82,34 @@ impl Blocks {
     }
 }
 
-impl ProgramBlock {
-    fn of(facts: &BlockFacts<'_>) -> ProgramBlock {
-        let mut block = ProgramBlock {
-            is_request: facts.is_input() || facts.is_handler(),
-            reads: facts.sources().inserted(),
-            writes: facts.targets().inserted(),
-            calls: Vec::new(),
-        };
-        if let TriggerKind::Receive { queue, .. } = *facts.kind
-            && let Exhausted::Dead(dead) = facts.scenario.program.queues[usize::from(queue)].exhausted
-        {
-            block.writes.insert(Relation::Queue(dead));
-        }
-        for step in &facts.steps {
+/// Of a block and of the handlers that it calls, at any depth.
+fn reads_and_writes<'d>(design: &'d Design<'_>, first: &'d BlockFacts<'_>) -> (Relations, Relations) {
+    let (mut called, mut next) = (vec![first.block], 0);
+    let (mut reads, mut writes) = (Relations::new(), Relations::new());
+    while let Some(block) = design
+        .blocks
+        .iter()
+        .find(|facts| called.get(next) == Some(&facts.block))
+    {
+        next += 1;
+        reads.extend(block.sources());
+        writes.extend(block.targets());
+        for step in &block.steps {
             match *step.request {
-                Request::Redrive { to, .. } => block.writes.extend([Relation::Queue(to)]),
-                Request::CallService { service, trigger, .. } => block.calls.push((service, trigger)),
+                Request::Redrive { to, .. } => writes.extend([Relation::Queue(to)]),
+                Request::CallService { service, trigger, .. }
+                    if !called.contains(&TriggerBlock { service, trigger }) =>
+                {
+                    called.push(TriggerBlock { service, trigger });
+                }
                 _ => {}
             }
         }
-        block
     }
+    if let TriggerKind::Receive { queue, .. } = *first.kind
+        && let Exhausted::Dead(dead) = design.scenario.program.queues[usize::from(queue)].exhausted
+    {
+        writes.insert(Relation::Queue(dead));
+    }
+    (reads, writes)
 }

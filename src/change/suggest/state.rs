@@ -5,8 +5,7 @@ use crate::base::fact::Change;
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::World;
 use crate::model::expression::{Expr, Operator};
-use crate::model::program::{OWN, Program, Relation, Request};
-use crate::model::sql::Statement;
+use crate::model::program::{OWN, Program, Relation};
 use std::collections::BTreeMap;
 
 /// First and last version of a row.
@@ -47,25 +46,11 @@ pub(super) fn open_condition(program: &Program, world: &World, relation: Relatio
 
 /// Returns the condition that the last update of the program's code ends: `set sent = true`. For runs in which no row gets so far.
 fn written_condition(program: &Program, relation: Relation) -> Option<Expr> {
-    let Relation::Table { database, table } = relation else {
-        return None;
-    };
     let names = &program.table_schema(relation)?.names;
-    let requests = program.services.iter().flat_map(|service| service.requests());
-    let updates = requests.filter_map(|(_, _, request)| match request {
-        Request::Sql {
-            database: of,
-            statement: Statement::Update(update),
-            ..
-        } if *of == database && update.table == table => Some(update),
+    let set = program.updates_of(relation).filter_map(|(column, value)| match value {
+        Expr::Literal(value) => condition(&names[usize::from(column)], &[(&Value::Null, value)]),
         _ => None,
     });
-    let set = updates
-        .flat_map(|update| &update.set)
-        .filter_map(|(column, value)| match value {
-            Expr::Literal(value) => condition(names.get(usize::from(*column))?, &[(&Value::Null, value)]),
-            _ => None,
-        });
     set.min_by_key(|(rank, _)| *rank).map(|(_, condition)| condition)
 }
 

@@ -253,7 +253,7 @@ impl<'a> Examination<'a> {
             }
             self.add_doubts(scenario, &result.doubts);
         } else {
-            let assumed = database_assumptions(&self.document.text, &scenario.program, LANGUAGE);
+            let assumed = database_assumptions(&self.document.text, scenario, LANGUAGE);
             remarks.extend(assumed.into_iter().map(|sentence| (1, sentence)));
         }
         if result.is_none_or(|result| result.doubts.is_empty()) {

@@ -93,18 +93,7 @@ fn add_wires(design: &Design<'_>, (number, service): (u16, &Service), language: 
 pub(super) fn targets(program: &Program, request: &Request) -> Vec<WireTarget> {
     let mut relations = program.written_by(request);
     match *request {
-        Request::Sql {
-            database,
-            ref statement,
-            ..
-        } => {
-            relations.extend(
-                statement
-                    .tables_read()
-                    .into_iter()
-                    .map(|table| Relation::Table { database, table }),
-            );
-        }
+        Request::Sql { .. } => relations.extend(request.read_relations()),
         Request::Redrive { to, .. } => relations.push(Relation::Queue(to)),
         Request::CallService { service, .. } => return vec![WireTarget::Service(service)],
         // Its web hook takes another way.

@@ -216,7 +216,7 @@ fn is_done_mark(name: &str) -> bool {
 /// Returns the most telling column that an update of the program sets: a mark or status before a number, and that before a time.
 pub(super) fn updated_column(program: &Program, relation: Relation) -> Option<u16> {
     let schema = program.table_schema(relation)?;
-    let columns = program.updates_of(relation).map(|(number, _)| *number);
+    let columns = program.updates_of(relation).map(|(number, _)| number);
     columns.min_by_key(|number| {
         let column = &schema.columns[usize::from(*number)];
         match column.kind {

@@ -34,17 +34,15 @@ fn hands_on(program: &Program, relation: Relation, effect: Relation) -> bool {
 }
 
 fn is_written_by_another(program: &Program, table: Relation, poller: TriggerBlock) -> bool {
-    TriggerBlock::all(program).any(|block| block != poller && writes(program, block, table))
+    TriggerBlock::all(program).any(|block| block != poller && block.outputs(program).any(|output| output == table))
 }
 
 /// True if a route leads there from the cause, or from a block that writes the cause.
 fn is_fed_by(program: &Program, relation: Relation, cause: Relation) -> bool {
     let routes = Routes::to(program, relation);
+    let feeding = TriggerBlock::all(program).filter(|block| routes.has_block(*block));
     routes.has(cause)
-        || TriggerBlock::all(program).any(|block| routes.has_block(block) && writes(program, block, cause))
-}
-
-fn writes(program: &Program, block: TriggerBlock, relation: Relation) -> bool {
-    let mut steps = block.steps(program);
-    steps.any(|(.., request)| program.written_by(request).contains(&relation))
+        || feeding
+            .flat_map(|block| block.outputs(program))
+            .any(|output| output == cause)
 }

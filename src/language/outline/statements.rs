@@ -1,7 +1,7 @@
 //! The statements of services. A statement with its deeper lines and its `on` and `else` lines is one unit.
 
 use super::with::main_part;
-use super::{Block, Outline, Word, WordKind, Words};
+use super::{Block, Outline, Word, Words};
 use std::ops::Range;
 
 /// The statements of a trigger, or of a block below one.
@@ -97,12 +97,6 @@ impl<'o> Body<'o> {
     pub fn database(&self) -> Option<&'o str> {
         let databases = self.service.words.behind("on")?;
         databases.first().filter(|_| !databases.has(",")).map(|name| name.text)
-    }
-
-    /// True within `receive … batch 10`, whose variable is a list of messages.
-    pub fn takes_batch(&self) -> bool {
-        let is_clause = |pair: &[Word<'_>]| pair[0].is("batch") && matches!(pair[1].kind, WordKind::Int(_));
-        self.trigger.is("receive") && self.trigger.words.windows(2).any(is_clause)
     }
 
     /// Queue and name of the message: `receive claims as m`.

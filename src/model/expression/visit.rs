@@ -61,11 +61,16 @@ impl Expr {
         }
     }
 
+    /// True if it or one of its parts is wanted, outside of sub-selects.
+    pub(crate) fn contains(&self, is_wanted: &dyn Fn(&Expr) -> bool) -> bool {
+        let mut found = false;
+        self.visit(&mut |part| found |= is_wanted(part));
+        found
+    }
+
     /// True if it calls a function that `wanted` accepts, outside of sub-selects.
     pub(crate) fn calls(&self, wanted: &dyn Fn(Function) -> bool) -> bool {
-        let mut found = false;
-        self.visit(&mut |part| found |= matches!(part, Expr::Call(function, _) if wanted(*function)));
-        found
+        self.contains(&|part| matches!(part, Expr::Call(function, _) if wanted(*function)))
     }
 
     /// Returns the names of the fields that it reads of a local row.

@@ -83,18 +83,14 @@ impl RandomVariables {
     }
 
     fn is_random(&self, expr: &Expr, parameters: &[Expr]) -> bool {
-        let mut is_found = false;
-        expr.visit(&mut |part| {
-            is_found |= match *part {
-                Expr::Local(slot) => self.0.contains(&AssignTarget::Local(slot)),
-                Expr::Memory(slot) => self.0.contains(&AssignTarget::Memory(slot)),
-                Expr::Parameter(slot) => parameters
-                    .get(usize::from(slot))
-                    .is_some_and(|value| self.is_random(value, &[])),
-                _ => matches!(part, Expr::Call(Function::Random, _)),
-            };
-        });
-        is_found
+        expr.contains(&|part| match *part {
+            Expr::Local(slot) => self.0.contains(&AssignTarget::Local(slot)),
+            Expr::Memory(slot) => self.0.contains(&AssignTarget::Memory(slot)),
+            Expr::Parameter(slot) => parameters
+                .get(usize::from(slot))
+                .is_some_and(|value| self.is_random(value, &[])),
+            _ => matches!(part, Expr::Call(Function::Random, _)),
+        })
     }
 }
 

@@ -10,12 +10,14 @@
 //! | relay | a block that reads the rows of a table, and sends their fields |
 //! | outbox | a table that a relay empties on its own, where that relay writes no counted table |
 //! | worker | a service that gets all its work from tables |
+//! | status | a column whose written texts the steps set and ask for |
 //! | only written | a table whose rows decide nothing, such as an audit log |
 
 mod block;
 mod inbox;
 mod jobs;
 mod relay;
+mod status;
 mod step;
 mod usage;
 mod variables;
@@ -35,14 +37,11 @@ pub struct Design<'p> {
 impl<'p> Design<'p> {
     pub fn of(scenario: &'p Scenario) -> Design<'p> {
         let program = &*scenario.program;
-        let mut blocks = Vec::new();
-        for block in TriggerBlock::all(program) {
-            let is_handler = matches!(block.kind(program), TriggerKind::Handle { .. });
-            if !is_handler || !usage::callers(program, block).is_empty() {
-                blocks.push(BlockFacts::of(scenario, block));
-            }
+        let blocks = TriggerBlock::all(program).filter(|block| !block.is_method(program));
+        Design {
+            scenario,
+            blocks: blocks.map(|block| BlockFacts::of(scenario, block)).collect(),
         }
-        Design { scenario, blocks }
     }
 
     pub(crate) fn blocks_of(&self, service: u16) -> impl Iterator<Item = &BlockFacts<'p>> {

@@ -1,7 +1,7 @@
 //! The *inputs* of a service: the ways in which it gets work. Each has a line in its card, and additions of its own.
 
 use super::routes::TriggerBlock;
-use super::{Program, Request, Service, TriggerKind};
+use super::{Program, TriggerKind};
 use crate::base::value::Duration;
 
 /// One trigger, or all `at` triggers of a service: each of those brings some of the items.
@@ -19,7 +19,7 @@ impl ServiceInput {
             match block.kind(program) {
                 TriggerKind::At { .. } => timed.push(block),
                 TriggerKind::Keep { .. } => {}
-                TriggerKind::Handle { .. } if !is_called(program, block) => {}
+                _ if block.is_method(program) => {}
                 _ => others.push(vec![block]),
             }
         }
@@ -62,16 +62,9 @@ impl ServiceInput {
     }
 }
 
-fn is_called(program: &Program, block: TriggerBlock) -> bool {
-    let mut requests = program.services.iter().flat_map(Service::requests);
-    requests.any(|(.., request)| {
-        matches!(*request, Request::CallService { service, trigger, .. } if block == TriggerBlock { service, trigger })
-    })
-}
-
 /// The name of the only handler that the service runs itself.
 fn only_method(program: &Program, service: u16) -> Option<String> {
-    let blocks = TriggerBlock::all(program).filter(|block| block.service == service && !is_called(program, *block));
+    let blocks = TriggerBlock::all(program).filter(|block| block.service == service && block.is_method(program));
     let mut names = blocks.filter_map(|block| match block.kind(program) {
         TriggerKind::Handle { name, .. } => Some(name.to_string()),
         _ => None,

@@ -33,11 +33,8 @@ impl Service {
 
     /// True if it reads a field of this name, of any row or message.
     pub(crate) fn reads_field(&self, name: &str) -> bool {
-        let mut found = false;
-        for expr in self.exprs() {
-            expr.visit(&mut |part| found |= matches!(part, Expr::Field(_, own) if **own == *name));
-        }
-        found
+        let is_field = |part: &Expr| matches!(part, Expr::Field(_, field) if **field == *name);
+        self.exprs().any(|expr| expr.contains(&is_field))
     }
 
     /// The expressions of its instructions, without those within SQL.

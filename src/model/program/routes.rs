@@ -70,6 +70,12 @@ impl TriggerBlock {
         })
     }
 
+    pub(crate) fn has_loop(self, program: &Program) -> bool {
+        let code = &self.service(program).code;
+        self.range(program)
+            .any(|pc| matches!(code[pc as usize], Instruction::Jump(to) if to < pc))
+    }
+
     /// True if a loop repeats an instruction. A `for` does not: it goes on with the next item.
     pub(crate) fn repeats(self, program: &Program, pc: Pc) -> bool {
         let code = &self.service(program).code;
@@ -122,21 +128,32 @@ impl TriggerBlock {
             TriggerKind::Receive { queue, .. } => vec![Relation::Queue(queue)],
             _ => Vec::from_iter(self.followed_table(program)),
         };
-        for (.., request) in self.steps(program) {
-            match *request {
-                Request::Sql {
-                    database,
-                    ref statement,
-                    ..
-                } => {
-                    let tables = statement.tables_read().into_iter();
-                    inputs.extend(tables.map(|table| Relation::Table { database, table }));
+        inputs.extend(self.steps(program).flat_map(|(.., request)| request.read_relations()));
+        inputs
+    }
+
+    pub fn outputs(self, program: &Program) -> impl Iterator<Item = Relation> {
+        self.steps(program)
+            .flat_map(|(.., request)| program.written_by(request))
+    }
+
+    /// The block of each `call` of this handler.
+    pub fn callers(self, program: &Program) -> Vec<TriggerBlock> {
+        let mut found = Vec::new();
+        for block in TriggerBlock::all(program) {
+            for (.., request) in block.steps(program) {
+                if matches!(*request, Request::CallService { service, trigger, .. } if self == TriggerBlock { service, trigger })
+                {
+                    found.push(block);
                 }
-                Request::Redrive { from, .. } => inputs.push(Relation::Queue(from)),
-                _ => {}
             }
         }
-        inputs
+        found
+    }
+
+    /// True for a handler that no `call` names. It is only a part of the blocks that run it.
+    pub fn is_method(self, program: &Program) -> bool {
+        matches!(self.kind(program), TriggerKind::Handle { .. }) && self.callers(program).is_empty()
     }
 }
 

@@ -245,6 +245,11 @@ pub enum Request {
 }
 
 impl Instruction {
+    /// True if a part of one of its expressions is wanted.
+    pub(crate) fn reads(&self, is_wanted: &dyn Fn(&Expr) -> bool) -> bool {
+        self.exprs().into_iter().any(|expr| expr.contains(is_wanted))
+    }
+
     /// The same update, except that it leaves a column as it is. `None` for any other instruction.
     pub(crate) fn keeping_column(&self, column: u16) -> Option<Instruction> {
         let mut changed = self.clone();

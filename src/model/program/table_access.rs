@@ -1,13 +1,52 @@
-//! The table that a statement is about.
+//! The tables that a statement reads, the columns that it sets, and the table that it is about.
 
 use super::{Relation, Request};
-use crate::model::sql::Statement;
+use crate::model::expression::Expr;
+use crate::model::sql::{OnConflict, Statement};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum TableAccess {
     Reads,
     Inserts,
     Changes,
+}
+
+impl Request {
+    /// The tables whose rows it selects, updates or deletes, or the queue that it empties.
+    pub(crate) fn read_relations(&self) -> Vec<Relation> {
+        if let Request::Redrive { from, .. } = *self {
+            return vec![Relation::Queue(from)];
+        }
+        let Some((database, statement)) = self.sql() else {
+            return Vec::new();
+        };
+        let tables = statement.tables_read().into_iter();
+        tables.map(|table| Relation::Table { database, table }).collect()
+    }
+
+    /// Table, column and new value of each assignment of an update or an upsert.
+    pub(crate) fn assignments(&self) -> Vec<(Relation, u16, &Expr)> {
+        let Some((database, statement)) = self.sql() else {
+            return Vec::new();
+        };
+        let mut found = Vec::new();
+        for part in statement.steps() {
+            let (table, set) = match part {
+                Statement::Update(update) => (update.table, &update.set),
+                Statement::Insert(insert)
+                    if let Some(OnConflict {
+                        update: Some(update), ..
+                    }) = &insert.on_conflict =>
+                {
+                    (insert.table, &update.set)
+                }
+                _ => continue,
+            };
+            let table = Relation::Table { database, table };
+            found.extend(set.iter().map(|(column, value)| (table, *column, value)));
+        }
+        found
+    }
 }
 
 impl TableAccess {

@@ -7,8 +7,10 @@
 use crate::base::texts::{self, Language};
 use crate::language::outline::{Block, Outline, WordKind};
 use crate::model::expression::ErrorClass;
-use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Instruction, Pc, Program, Request, Service};
+use crate::model::program::control_flow::TransactionBorder;
+use crate::model::program::design::{BlockFacts, Design, StepFacts};
+use crate::model::program::table_access::TableAccess;
+use crate::model::program::{Program, Scenario};
 use crate::model::sql::{Isolation, Statement};
 use std::collections::BTreeMap;
 
@@ -31,42 +33,35 @@ const OTHERS: [&str; 12] = [
 /// Begins the comment in which the import names the dialect of a script.
 const TRANSLATED: &str = "-- Translated from ";
 
-/// A statement at its place in the program.
-struct PlacedStatement<'a> {
-    program: &'a Program,
-    block: TriggerBlock,
-    pc: Pc,
-    statement: &'a Statement,
-}
-
-type StatementTest = fn(&PlacedStatement<'_>) -> bool;
+type StepTest = for<'p> fn(&StepFacts<'p>, &BlockFacts<'p>) -> bool;
 
 /// Keys of the message `assumes-client`.
-const MYSQL_RULES: [(&str, StatementTest); 4] = [
+const MYSQL_RULES: [(&str, StepTest); 4] = [
     ("mysql-duplicate-key", catches_duplicate_in_transaction),
-    ("mysql-repeatable-read", |placed| {
-        *placed.statement == Statement::Begin(Isolation::RepeatableRead)
+    ("mysql-repeatable-read", |step, _| {
+        step.statement() == Some(&Statement::Begin(Isolation::RepeatableRead))
     }),
     ("mysql-gap-lock", locks_before_insert),
     ("mysql-row-count", counts_upsert),
 ];
 
 /// Returns the sentences of [`database_rules`]. They also belong to a result that fails.
-pub(crate) fn database_assumptions(text: &str, program: &Program, language: Language) -> Vec<String> {
-    database_rules(text, program)
+pub(crate) fn database_assumptions(text: &str, scenario: &Scenario, language: Language) -> Vec<String> {
+    database_rules(text, scenario)
         .into_iter()
         .map(|rule| texts::assumes_client(language, rule).to_string())
         .collect()
 }
 
-pub(crate) fn database_rules(text: &str, program: &Program) -> Vec<&'static str> {
+pub(crate) fn database_rules(text: &str, scenario: &Scenario) -> Vec<&'static str> {
+    let program = &scenario.program;
     if mysql_databases(text, program).is_empty() {
         let is_other = !databases_among(text, program, &OTHERS).is_empty();
         return Vec::from_iter(is_other.then_some("postgresql"));
     }
     let touched = MYSQL_RULES.iter().map(|(rule, _)| *rule);
     touched
-        .filter(|rule| mysql_line(text, program, rule).is_some())
+        .filter(|rule| mysql_line(text, scenario, rule).is_some())
         .chain(has_ids_that_differ_in_case(text).then_some("mysql-case"))
         .chain(["mysql"])
         .collect()
@@ -91,78 +86,48 @@ fn databases_among(text: &str, program: &Program, products: &[&str]) -> Vec<u16>
 }
 
 /// The line of the first statement on MySQL that touches a rule.
-pub(super) fn mysql_line(text: &str, program: &Program, rule: &str) -> Option<u32> {
+pub(super) fn mysql_line(text: &str, scenario: &Scenario, rule: &str) -> Option<u32> {
     let (_, touches) = MYSQL_RULES.iter().find(|(name, _)| *name == rule)?;
-    let databases = mysql_databases(text, program);
-    let mut steps = TriggerBlock::all(program).flat_map(|block| block.range(program).map(move |pc| (block, pc)));
-    steps.find_map(|(block, pc)| {
-        let Instruction::Step { line, request, .. } = &block.service(program).code[pc as usize] else {
-            return None;
-        };
-        let (_, statement) = request.sql().filter(|(database, _)| databases.contains(database))?;
-        let placed = PlacedStatement {
-            program,
-            block,
-            pc,
-            statement: statement.main(),
-        };
-        touches(&placed).then_some(*line)
+    let databases = mysql_databases(text, &scenario.program);
+    if databases.is_empty() {
+        return None;
+    }
+    let is_on_mysql = |step: &&StepFacts<'_>| {
+        step.request
+            .sql()
+            .is_some_and(|(database, _)| databases.contains(&database))
+    };
+    Design::of(scenario).blocks.iter().find_map(|block| {
+        let mut steps = block.steps.iter().filter(is_on_mysql);
+        Some(steps.find(|step| touches(step, block))?.line)
     })
 }
 
-fn statement_at(service: &Service, pc: Pc) -> Option<&Statement> {
-    match service.code.get(pc as usize)? {
-        Instruction::Step {
-            request: Request::Sql { statement, .. },
-            ..
-        } => Some(statement.main()),
-        _ => None,
-    }
-}
-
 /// A handler that rolls back at once does the same on both products.
-fn catches_duplicate_in_transaction(placed: &PlacedStatement<'_>) -> bool {
-    let service = placed.block.service(placed.program);
-    let mut around = service
-        .handlers
-        .iter()
-        .filter(|handler| (handler.from..handler.to).contains(&placed.pc));
-    let handler = around.find(|handler| {
-        handler
-            .classes
-            .iter()
-            .any(|class| matches!(class, ErrorClass::Duplicate | ErrorClass::Error))
+fn catches_duplicate_in_transaction<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>) -> bool {
+    let mut handlers = block.service.handlers_of(step.pc);
+    let catching = handlers.find(|handler| {
+        handler.classes.contains(&ErrorClass::Duplicate) || handler.classes.contains(&ErrorClass::Error)
     });
-    matches!(placed.statement, Statement::Insert(_))
-        && service.is_in_transaction(placed.pc)
-        && handler.is_some_and(|handler| statement_at(service, handler.pc) != Some(&Statement::Rollback))
+    let rolls_back = |pc| matches!(block.service.border_at(pc), Some((_, TransactionBorder::Rollback)));
+    matches!(step.statement().map(Statement::main), Some(Statement::Insert(_)))
+        && step.open_databases().next().is_some()
+        && catching.is_some_and(|handler| !rolls_back(handler.pc))
 }
 
-fn locks_before_insert(placed: &PlacedStatement<'_>) -> bool {
-    let service = placed.block.service(placed.program);
-    let table = match placed.statement {
-        Statement::Select(select)
-            if select.lock.is_some()
-                && let Some(table) = select.first_table() =>
-        {
-            table
-        }
-        Statement::Update(update) => update.table,
-        Statement::Delete(delete) => delete.table,
-        _ => return false,
+fn locks_before_insert<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>) -> bool {
+    let Some((table, access)) = TableAccess::of(step.request) else {
+        return false;
     };
-    let mut later = (placed.pc..placed.block.range(placed.program).end).filter_map(|pc| statement_at(service, pc));
-    service.is_in_transaction(placed.pc)
-        && later.any(|statement| matches!(statement, Statement::Insert(insert) if insert.table == table))
+    (access == TableAccess::Changes || step.only_locks())
+        && step.open_databases().next().is_some()
+        && block.behind(step).iter().any(|later| later.inserts_into(table))
 }
 
-fn counts_upsert(placed: &PlacedStatement<'_>) -> bool {
-    let is_read = matches!(
-        placed.block.service(placed.program).code[placed.pc as usize],
-        Instruction::Step { into: Some(_), .. }
-    );
-    is_read
-        && matches!(placed.statement, Statement::Insert(insert) if insert.on_conflict.is_some() && insert.returning.is_none())
+fn counts_upsert<'p>(step: &StepFacts<'p>, _: &BlockFacts<'p>) -> bool {
+    let statement = step.statement().map(Statement::main);
+    step.has_result
+        && matches!(statement, Some(Statement::Insert(insert)) if insert.on_conflict.is_some() && insert.returning.is_none())
 }
 
 fn has_ids_that_differ_in_case(text: &str) -> bool {

@@ -167,7 +167,7 @@ fn crash_during_request() -> FaultFilter {
 fn with_mysql_rules(design: &VariantText) -> Vec<VariantText> {
     let mut variants = Vec::new();
     for rule in MYSQL_RULES.iter() {
-        if mysql_line(&design.text, &design.scenario.program, rule.name).is_none() {
+        if mysql_line(&design.text, &design.scenario, rule.name).is_none() {
             continue;
         }
         for mut variant in std::iter::once(design.clone()).chain(added_inputs::all(design)) {

@@ -82,11 +82,8 @@ pub(super) fn can_race(program: &Program, one: TriggerBlock, other: TriggerBlock
 }
 
 fn writes_table_of(program: &Program, writer: TriggerBlock, user: TriggerBlock) -> bool {
-    let written = |block: TriggerBlock| {
-        block
-            .steps(program)
-            .flat_map(|(.., request)| program.written_by(request))
-    };
-    let used = Vec::from_iter(written(user).chain(user.inputs(program)));
-    written(writer).any(|relation| matches!(relation, Relation::Table { .. }) && used.contains(&relation))
+    let used = Vec::from_iter(user.outputs(program).chain(user.inputs(program)));
+    writer
+        .outputs(program)
+        .any(|relation| matches!(relation, Relation::Table { .. }) && used.contains(&relation))
 }

@@ -11,6 +11,7 @@ mod random_builder;
 mod removals;
 mod renamings;
 pub mod repairs;
+mod respelled;
 mod sagas;
 
 use super::*;

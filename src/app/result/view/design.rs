@@ -78,7 +78,8 @@ fn before_count(harm: &CrashHarm, run: Verdict, language: Language) -> DesignVie
 /// Adds the defaults of brokers that can change the result; the notes have all. The rules of a database also belong to a design without conditions.
 fn with_assumed_defaults(mut design: DesignView, outcome: &DesignOutcome, context: &ViewContext<'_>) -> DesignView {
     if design.assumptions.is_empty() {
-        design.assumptions = database_assumptions(&context.loaded.text, context.program, context.language).join(" ");
+        design.assumptions =
+            database_assumptions(&context.loaded.text, &context.loaded.scenario, context.language).join(" ");
     }
     if let DesignOutcome::Swept(shown) = outcome {
         let names = describe::default_names(&shown.deciding_defaults, context.language);

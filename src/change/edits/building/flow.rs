@@ -28,11 +28,7 @@ impl<'d> Flow<'d> {
             let relayed = relayed.flat_map(|send| editable.steps_at(send));
             (block, block.steps.iter().chain(relayed).collect())
         };
-        let blocks = editable
-            .design
-            .blocks
-            .iter()
-            .filter(|block| !relays.contains(&block.line()));
+        let blocks = editable.passes().filter(|block| !relays.contains(&block.line()));
         Flow {
             editable,
             triggers: blocks.map(with_steps).collect(),
@@ -54,9 +50,7 @@ impl<'d> Flow<'d> {
     pub fn receivers(&self, queue: u16) -> Vec<TriggerBlock> {
         let receives = |facts: &&BlockFacts<'_>| matches!(facts.kind, TriggerKind::Receive { queue: other, .. } if *other == queue);
         self.editable
-            .design
-            .blocks
-            .iter()
+            .passes()
             .filter(receives)
             .map(|facts| facts.block)
             .collect()
@@ -108,6 +102,6 @@ fn sends_for<'d>(outboxes: &[Outbox<'d>], step: &StepFacts<'_>) -> Vec<&'d Block
 
 /// The line of a trigger.
 pub(super) fn line_of<'d>(editable: &'d Editable<'d>, block: TriggerBlock) -> Option<&'d Block<'d>> {
-    let facts = editable.design.blocks.iter().find(|facts| facts.block == block)?;
+    let facts = editable.passes().find(|facts| facts.block == block)?;
     editable.path_to(facts.line()).get(1).copied()
 }

@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 pub(super) fn refunding(editable: &Editable<'_>, provider: u16) -> Option<Vec<Draft>> {
     let (refusal, flow, party) = (Refusal::of(editable)?, Flow::of(editable), Relation::Outside(provider));
     let caller = *flow.writers(party).first()?;
-    let blocks = editable.design.blocks.iter().map(|facts| facts.block);
+    let blocks = editable.passes().map(|facts| facts.block);
     let of_service = blocks.filter(|block| block.service == caller.service);
     let (undoing, working): (Vec<_>, Vec<_>) =
         of_service.partition(|block| refusal.item_at(editable, *block).is_some());

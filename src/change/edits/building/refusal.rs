@@ -26,7 +26,7 @@ impl Refusal {
                 statuses.refused?,
                 editable.scenario.program.status_column(item.relation)?,
             );
-            let (block, queue) = editable.design.blocks.iter().find_map(|facts| {
+            let (block, queue) = editable.passes().find_map(|facts| {
                 let mut written = facts
                     .steps
                     .iter()

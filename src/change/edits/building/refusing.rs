@@ -42,7 +42,7 @@ pub(super) fn refusing(editable: &Editable<'_>, block: TriggerBlock) -> Vec<Draf
 /// The item, and the service that saves it.
 fn refusable(editable: &Editable<'_>, block: TriggerBlock) -> Option<(Item, u16)> {
     let item = Item::each_of(editable, Item::all(editable).first()?.relation)?;
-    let mut blocks = editable.design.blocks.iter();
+    let mut blocks = editable.passes();
     let saving = blocks.find(|facts| {
         facts
             .steps

@@ -64,7 +64,7 @@ fn outbox_table(editable: &Editable<'_>, outbox: &Outbox<'_>) -> OutboxTable {
         .iter()
         .filter_map(|send| Request::of(editable, action(send)));
     let mut lines = relay.trigger.descendants().into_iter();
-    let mark = lines.find(|line| editable.changes_rows_of(line, &outbox.table.schema.name));
+    let mark = lines.find(|line| editable.changes_rows_of(line, outbox.table.relation));
     OutboxTable {
         name: outbox.table.name(),
         relay: relay.service.name().to_owned(),

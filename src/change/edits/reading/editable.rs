@@ -87,7 +87,7 @@ impl<'t> Editable<'t> {
 
     /// True for a handler that no `call` names.
     pub(crate) fn is_method(&self, trigger: &Block<'_>) -> bool {
-        trigger.is("handle") && self.design.blocks.iter().all(|facts| facts.line() != trigger.line)
+        trigger.is("handle") && self.passes().all(|facts| facts.line() != trigger.line)
     }
 
     /// The trigger whose pass runs a line. For a method it is that of its first caller.
@@ -102,7 +102,7 @@ impl<'t> Editable<'t> {
     /// The facts about the trigger whose pass runs a line.
     pub(crate) fn facts_of(&self, line: &Block<'_>) -> Option<&BlockFacts<'t>> {
         let trigger = self.trigger_of(line)?;
-        self.design.blocks.iter().find(|facts| facts.line() == trigger.line)
+        self.passes().find(|facts| facts.line() == trigger.line)
     }
 
     /// The steps that stand in a line, in each trigger that runs it.

@@ -9,13 +9,18 @@ use super::words::{does, is_inline};
 use crate::language::outline::{Block, Body, Outline, StatementKind};
 use crate::model::program::control_flow::Transactions;
 use crate::model::program::design::{BlockFacts, StepFacts};
-use crate::model::program::{Party, Pc, Service};
+use crate::model::program::{Party, Pc, Relation, Service};
 
 impl<'t> Editable<'t> {
+    /// The facts about each trigger.
+    pub(crate) fn passes(&self) -> std::slice::Iter<'_, BlockFacts<'t>> {
+        self.design.blocks.iter()
+    }
+
     /// The blocks of all services that begin a pass.
     pub(crate) fn triggers(&self) -> impl Iterator<Item = &Block<'t>> {
         self.service_members()
-            .filter(|member| self.design.blocks.iter().any(|facts| facts.line() == member.line))
+            .filter(|member| self.passes().any(|facts| facts.line() == member.line))
     }
 
     /// A block and the lines within it, each followed by those of the method that it runs.
@@ -39,6 +44,11 @@ impl<'t> Editable<'t> {
     /// Asks about the trigger whose pass runs a line.
     pub(crate) fn is_run_by(&self, line: &Block<'_>, test: fn(&BlockFacts<'t>) -> bool) -> bool {
         self.facts_of(line).is_some_and(test)
+    }
+
+    /// False for a method, whose argument can be one message of a batch.
+    pub(crate) fn takes_batch(&self, trigger: &Block<'_>) -> bool {
+        trigger.is("receive") && self.is_run_by(trigger, BlockFacts::takes_batch)
     }
 
     /// The steps of a line, and of the method that it runs.
@@ -76,7 +86,7 @@ impl<'t> Editable<'t> {
     }
 
     /// True if a line updates or deletes rows of this table.
-    pub(crate) fn changes_rows_of(&self, line: &Block<'_>, table: &str) -> bool {
+    pub(crate) fn changes_rows_of(&self, line: &Block<'_>, table: Relation) -> bool {
         self.steps_run_by(line).iter().any(|step| step.changes_rows_of(table))
     }
 

@@ -29,7 +29,7 @@ pub struct Route<'d> {
 
 /// Finds all relays, including consumers and handlers that send rows they have read.
 pub fn relays<'d>(editable: &'d Editable<'d>) -> Vec<Relay<'d>> {
-    let blocks = editable.design.blocks.iter();
+    let blocks = editable.passes();
     blocks.filter_map(|block| Relay::of(editable, block)).collect()
 }
 

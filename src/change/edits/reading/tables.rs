@@ -2,6 +2,7 @@
 //! name in many ways, so only the compiled one says what it has.
 
 use super::editable::{Editable, free};
+use super::words::mentions;
 use crate::language::identifier;
 use crate::language::outline::{Block, Body, Splice, Word, Words};
 use crate::model::program::Relation;
@@ -53,6 +54,25 @@ impl Editable<'_> {
 
     pub fn tables_in(&self, database: &Block<'_>) -> impl Iterator<Item = Table<'_>> {
         self.tables().filter(|table| table.database.line == database.line)
+    }
+
+    /// The statements that belong to a table alone: its declaration, and those that add its keys and indexes.
+    pub fn statements_of<'d>(&self, table: &Table<'d>) -> Vec<&'d Block<'d>> {
+        let is_about_it = |statement: &&Block<'_>| {
+            let mut named = self
+                .tables_in(table.database)
+                .filter(|other| mentions(&statement.words, &other.schema.name));
+            named.next().is_some_and(|first| first.relation == table.relation) && named.next().is_none()
+        };
+        let later = table
+            .database
+            .children
+            .iter()
+            .filter(|statement| statement.line > table.declaration.line);
+        let changes = later.filter(|statement| statement.is("alter") || statement.is("create"));
+        std::iter::once(table.declaration)
+            .chain(changes.filter(is_about_it))
+            .collect()
     }
 
     /// The table that a line writes to, or else the first one that it reads.

@@ -121,8 +121,8 @@ pub fn name<'w>(words: &[Word<'w>]) -> Option<&'w str> {
 }
 
 pub fn mentions(words: &[Word<'_>], name: &str) -> bool {
-    let mut texts = words.iter().map(|word| word.name());
-    texts.any(|text| text.eq_ignore_ascii_case(name))
+    let name = name.trim_matches('"');
+    words.iter().any(|word| word.name().eq_ignore_ascii_case(name))
 }
 
 /// The blocks of statements within a trigger, outer ones first.

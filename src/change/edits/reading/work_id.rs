@@ -22,7 +22,7 @@ pub fn work_id_at(editable: &Editable<'_>, line: &Block<'_>) -> Option<String> {
         .places
         .iter()
         .find(|place| place.body().trigger.line == block.line)?;
-    let is_known = place.has_id && !consumer.places[0].body().takes_batch() && gets_work_id(editable, trigger);
+    let is_known = place.has_id && !editable.takes_batch(trigger) && gets_work_id(editable, trigger);
     is_known.then(|| place.key.clone())
 }
 

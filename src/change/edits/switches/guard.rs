@@ -175,6 +175,10 @@ impl<'d> Guard<'d> {
     pub fn joined(&self) -> Option<String> {
         let mut span = self.work();
         span.retain(|block| self.is_in_database(block));
+        // An update that marks the entry as done belongs to the work before it.
+        let end = span.last()?.line;
+        let later = self.place.main_path().into_iter().filter(|line| line.line > end);
+        span.extend(later.filter(|line| self.editable.changes_rows_of(line, self.table.relation)));
         let first = [*span.first()?, self.insert]
             .into_iter()
             .min_by_key(|block| block.line)?;
@@ -245,7 +249,7 @@ impl<'d> Guard<'d> {
             return false;
         }
         let mut steps = lines.iter().flat_map(|line| self.editable.steps_at(line));
-        !steps.any(|step| step.reads() && step.asks_for_state_of(self.name()))
+        !steps.any(|step| step.reads() && step.asks_for_state_of(self.table.relation))
     }
 
     /// Moves the `commit` that ends a branch behind it, because a pass that skips the branch must commit, too.

@@ -29,7 +29,7 @@ pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site
 
 fn site<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>, number: usize) -> Option<Site<'d>> {
     // An inbox around the whole block would deduplicate the batch by the id of a single message.
-    if consumer.places.first()?.body().takes_batch() {
+    if editable.takes_batch(consumer.trigger) {
         return None;
     }
     let at = (consumer.service.name(), consumer.places.first()?.body().trigger.line);

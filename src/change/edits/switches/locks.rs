@@ -12,7 +12,7 @@ use crate::model::program::design::StepFacts;
 
 pub(super) const NONE: &str = "none";
 pub const WAIT: &str = "wait";
-pub(super) const SKIP: &str = "skip";
+pub const SKIP: &str = "skip";
 
 /// At most one for each trigger: its first select of rows that it changes later.
 pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site<'d>> {
@@ -32,8 +32,8 @@ fn site<'d>(
 ) -> Option<Site<'d>> {
     let line = editable.unwrapped(block);
     let select = select(line)?;
-    let name = table(select)?;
-    let changes = |other: &&Block<'_>| other.line >= block.line && editable.changes_rows_of(other, name);
+    let locked = editable.table_at(line)?;
+    let changes = |other: &&Block<'_>| other.line >= block.line && editable.changes_rows_of(other, locked.relation);
     let last_change = path.iter().copied().rfind(changes)?;
     let (body, _) = located(bodies, block)?;
     let (query, lock) = select.split_at(lock_start(select));
@@ -62,7 +62,7 @@ fn site<'d>(
         Some(editable.spliced(splices))
     };
     let at = (body.service.name(), line.line);
-    Some(Site::new(SwitchKind::Locks, at, (current, &[NONE, WAIT, SKIP]), change).about(name))
+    Some(Site::new(SwitchKind::Locks, at, (current, &[NONE, WAIT, SKIP]), change).about(&locked.schema.name))
 }
 
 /// The select of a statement: itself, or the one in parentheses by which an update or delete chooses its rows.

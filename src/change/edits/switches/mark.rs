@@ -3,7 +3,7 @@
 use super::SwitchKind;
 use super::site::Site;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::words::{action, bodies_of, does, is_inline, lines_of, mentions, table, variable};
+use crate::change::edits::reading::words::{bodies_of, does, is_inline, lines_of, mentions, variable};
 use crate::language::outline::{Block, Body, Statement, StatementKind};
 use crate::model::program::design::BlockFacts;
 use std::ops::Range;
@@ -40,9 +40,9 @@ fn site<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>) -> Option<Site<'d>> 
     let last = statements[..end].iter().rposition(is_sending)?;
     let requests = statements[first].lines.start..statements[last].lines.end;
     let at = (body.service.name(), body.trigger.line);
-    let marked = table(action(editable.unwrapped(statements[marks[0]].block)))?;
+    let marked = editable.table_at(editable.unwrapped(statements[marks[0]].block))?;
     // If the method that sends also marks the row, the earlier write is a claim.
-    if current == BEFORE && editable.changes_rows_of(statements[last].block, marked) {
+    if current == BEFORE && editable.changes_rows_of(statements[last].block, marked.relation) {
         return None;
     }
     let change = move |choice: &str| {
@@ -59,7 +59,7 @@ fn site<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>) -> Option<Site<'d>> 
         };
         Some(editable.spliced(splices))
     };
-    Some(Site::new(SwitchKind::Mark, at, (current, &[BEFORE, AFTER]), change).about(marked))
+    Some(Site::new(SwitchKind::Mark, at, (current, &[BEFORE, AFTER]), change).about(&marked.schema.name))
 }
 
 /// The lines of a mark, and of the assignments right above it that compute its values.
@@ -91,15 +91,11 @@ fn is_mark(editable: &Editable<'_>, body: &Body<'_>, block: &Block<'_>) -> bool 
             .any(|other| other.has_result && step.changed_tables().into_iter().any(|table| other.uses(table)))
     };
     let mut passes = editable
-        .design
-        .blocks
-        .iter()
+        .passes()
         .filter(|pass| pass.steps.iter().any(|other| other.line == step.line));
     passes.any(|pass| {
         let mut siblings = editable
-            .design
-            .blocks
-            .iter()
+            .passes()
             .filter(|other| other.block.service == pass.block.service);
         let is_helper = pass.is_handler() && siblings.any(|other| other.is_standing() && reads_rows(other));
         pass.is_standing() || body.owner.is("for") && reads_rows(pass) || is_helper

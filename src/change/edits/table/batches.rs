@@ -1,5 +1,6 @@
 //! Edits for batches, partly failed requests and parallel handlers.
 
+use super::declarations::without_rule;
 use crate::change::edits::reading::editable::{Editable, free};
 use crate::change::edits::reading::words::{action, does, is_inline, split_handler};
 use crate::language::outline::{Block, Splice, Word, Words};
@@ -8,8 +9,7 @@ use crate::model::program::design::StepFacts;
 
 /// A failure ends the loop over a batch, so that no later message overtakes.
 pub fn stop_batch(editable: &Editable<'_>) -> Vec<String> {
-    let receivers = editable.service_blocks();
-    let batches = receivers.filter(|block| block.is("receive") && block.words.has("batch"));
+    let batches = editable.triggers().filter(|trigger| editable.takes_batch(trigger));
     let loops = batches
         .flat_map(|batch| editable.lines_run_by(batch))
         .filter(|block| block.is("for"));
@@ -42,8 +42,7 @@ fn with_break(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Splice> {
 pub fn one_handler(editable: &Editable<'_>) -> Vec<String> {
     let receivers = editable.service_blocks().filter(|block| block.is("receive"));
     editable.texts(receivers.filter_map(|block| {
-        let word = block.words.locate("parallel")?;
-        let removed = editable.removed(block.words.get(word.start..=word.end)?);
+        let removed = without_rule(editable, block, "parallel", 1)?;
         Some(Vec::from_iter(
             set_to_one(block, "prefetch").into_iter().chain([removed]),
         ))

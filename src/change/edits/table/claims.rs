@@ -3,7 +3,8 @@
 use super::recovery::{MINUTE, is_released_at_start, later_end};
 use crate::base::value::Millis;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::words::{action, assignments, mentions, resolved, table};
+use crate::change::edits::reading::tables::Table;
+use crate::change::edits::reading::words::{action, assignments, mentions, resolved};
 use crate::language::outline::{Block, Splice, Word, WordKind, Words};
 use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::{Relation, TriggerKind};
@@ -14,12 +15,7 @@ const MARGIN: Millis = 3;
 /// Stores the time of each claim, and adds a service that releases old ones.
 pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
-    for worker in editable
-        .design
-        .blocks
-        .iter()
-        .filter(|block| takes_released_rows(editable, block))
-    {
+    for worker in editable.passes().filter(|block| takes_released_rows(editable, block)) {
         // An update behind the work is its result.
         let early = worker
             .steps
@@ -36,7 +32,7 @@ fn takes_released_rows(editable: &Editable<'_>, worker: &BlockFacts<'_>) -> bool
     let TriggerKind::Receive { queue, .. } = worker.kind else {
         return worker.polls();
     };
-    let pollers = editable.design.blocks.iter().filter(|block| block.polls());
+    let pollers = editable.passes().filter(|block| block.polls());
     pollers
         .flat_map(|poller| &poller.steps)
         .any(|step| step.targets().contains(&Relation::Queue(*queue)))
@@ -57,7 +53,7 @@ struct Claim<'e> {
     editable: &'e Editable<'e>,
     service: &'e Block<'e>,
     line: &'e Block<'e>,
-    table: &'e str,
+    table: Table<'e>,
     /// The conditions of the pass, up to that of the claim.
     conditions: Vec<&'e [Word<'e>]>,
     /// The later updates and deletions of the table.
@@ -80,7 +76,7 @@ impl<'e> Claim<'e> {
         };
         let lines = editable.lines_run_by(trigger);
         let index = lines.iter().position(|line| line.line == step.line)?;
-        let (line, table) = (lines[index], table(action(lines[index]))?);
+        let (line, table) = (lines[index], editable.table_at(lines[index])?);
 
         let conditions = Vec::from_iter(
             lines[..=index]
@@ -88,7 +84,7 @@ impl<'e> Claim<'e> {
                 .filter_map(|earlier| earlier.words.behind("where")),
         );
         let mut ends = lines[index + 1..].to_vec();
-        ends.retain(|later| editable.steps_at(later).any(|end| end.changes_rows_of(table)));
+        ends.retain(|later| editable.steps_at(later).any(|end| end.changes_rows_of(table.relation)));
 
         let state = set_by(line).items().into_iter().find_map(|item| {
             let (column, value) = (item[0].text, resolved(item.get(2..)?, &lines));
@@ -113,10 +109,10 @@ impl<'e> Claim<'e> {
     }
 
     fn with_sweeper(&self) -> Option<Vec<Splice>> {
-        let Claim { editable, table, .. } = self;
+        let (editable, table) = (self.editable, self.table.name());
         let ClaimedState { column, open, claimed } = &self.state;
         // A new sweeper would get ahead of the age that the author has chosen.
-        if is_released_at_start(editable, table) {
+        if is_released_at_start(editable, self.table.relation) {
             return None;
         }
         let unfinished = self.unfinished()?;
@@ -127,7 +123,7 @@ impl<'e> Claim<'e> {
         let sweeper = format!(
             "\nservice {} on {}\n  every 1min\n    update {table} set {column} = {open} where {stale}",
             editable.unused("Sweeper"),
-            editable.database_at(self.line)?.name()
+            self.table.database.name()
         );
         let place = editable.lines(self.service);
         splices.push(editable.new_lines(place.end, place.start, &sweeper));
@@ -142,13 +138,12 @@ impl<'e> Claim<'e> {
             return Some((stamp[0].text.to_owned(), Vec::new()));
         }
 
-        let (time, added) =
-            self.editable
-                .with_column(self.editable.table_at(self.line)?, "claimed_at", "timestamptz")?;
+        let (time, added) = self.editable.with_column(self.table, "claimed_at", "timestamptz")?;
         let mut splices = vec![added];
         for line in self.editable.service_blocks() {
             // Another service may claim the rows in the same way.
-            let is_alike = self.editable.changes_rows_of(line, self.table) && set_by(line).has(&self.state.claimed);
+            let is_alike =
+                self.editable.changes_rows_of(line, self.table.relation) && set_by(line).has(&self.state.claimed);
             if is_alike || line.line == self.line.line {
                 splices.push(self.editable.appended(set_by(line), &format!(", {time} = now()")));
             }
@@ -159,18 +154,14 @@ impl<'e> Claim<'e> {
     /// The further condition of a sweeper, if a finished row keeps its claim: the poller's test of a column that the last update sets.
     fn unfinished(&self) -> Option<String> {
         let is_deleted = self.ends.iter().any(|end| set_by(end).is_empty());
-        let columns = Vec::from_iter(
-            self.ends
-                .iter()
-                .flat_map(|end| set_by(end).items())
-                .map(|item| item[0].text),
-        );
-        if is_deleted || columns.contains(&self.state.column) {
+        let assigned = self.ends.iter().flat_map(|end| set_by(end).items());
+        let columns = Vec::from_iter(assigned.map(|item| item[0]));
+        if is_deleted || mentions(&columns, self.state.column) {
             return Some(String::new());
         }
 
         let mut tests = self.conditions.iter().flat_map(|condition| condition.split(ends_test));
-        let test = tests.find(|test| stands_alone(test) && columns.iter().any(|column| mentions(test, column)))?;
+        let test = tests.find(|test| stands_alone(test) && columns.iter().any(|column| mentions(test, column.text)))?;
         Some(format!(" and {}", self.editable.code(test)))
     }
 }

@@ -66,9 +66,7 @@ fn loses_exhausted(editable: &Editable<'_>, schema: &QueueSchema) -> bool {
     let queues = &editable.scenario.program.queues;
     let is_own = |queue: u16| std::ptr::eq(&queues[usize::from(queue)], schema);
     let is_read = editable
-        .design
-        .blocks
-        .iter()
+        .passes()
         .any(|block| matches!(block.kind, TriggerKind::Receive { queue, .. } if is_own(*queue)));
     let is_dead = queues
         .iter()
@@ -94,7 +92,7 @@ pub fn reject_poison(editable: &Editable<'_>) -> Vec<String> {
 
 /// The branch in which a receiver gives its message up rejects it. Without such a branch, an error that the message itself causes does.
 fn rejecting(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
-    let (_, message) = body.message().filter(|_| !body.takes_batch())?;
+    let (_, message) = body.message().filter(|_| !editable.takes_batch(body.trigger))?;
     let reject = format!("nack {message} dead");
     let mut branches = editable.lines_run_by(body.trigger);
     branches.retain(|line| !editable.path_to(line.line).iter().any(|owner| owner.is("on")));
@@ -149,9 +147,7 @@ fn poisoned_queues<'e>(editable: &'e Editable<'_>, clause: Clause) -> Vec<(&'e B
 /// A receiver without any `ack` gets every message again, and needs that statement instead.
 fn can_give_up(editable: &Editable<'_>, queue: u16, schema: &QueueSchema) -> bool {
     let mut receivers = editable
-        .design
-        .blocks
-        .iter()
+        .passes()
         .filter(|block| matches!(block.kind, TriggerKind::Receive { queue: source, .. } if *source == queue));
     schema.rules.attempts.is_none() && receivers.any(|receiver| receiver.steps.iter().any(StepFacts::acknowledges))
 }

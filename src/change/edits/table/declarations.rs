@@ -113,7 +113,7 @@ pub fn more_attempts(editable: &Editable<'_>) -> Vec<String> {
     }))
 }
 
-/// Removes a rule of a queue, with the values behind its words.
+/// Removes a clause of a queue or a `receive`, with the values behind its words.
 pub(super) fn without_rule(editable: &Editable<'_>, queue: &Block<'_>, rule: &str, values: usize) -> Option<Splice> {
     let rules = queue.words.get(2..)?;
     let found = rules.locate(rule)?;
@@ -127,7 +127,7 @@ pub fn delete_processed(editable: &Editable<'_>) -> Vec<String> {
             matches!(&promise.kind, PromiseKind::AtMost(_, set) if set.filter.is_none() && set.relation == table)
         })
     };
-    let pollers = editable.design.blocks.iter().filter(|block| block.polls());
+    let pollers = editable.passes().filter(|block| block.polls());
     editable.each(pollers.filter_map(|poller| {
         // An update in an error handler, a count of attempts and a claim all belong to a row that is not processed yet.
         let mut writes = poller.steps.iter().filter(|step| step.is_usual && step.writes());

@@ -28,7 +28,7 @@ pub(super) const ERRORS_OF_OTHERS: &str = "refused, unreachable, timeout, deadlo
 
 /// A handler that names only passing errors, and drops the item for them, ends with `fail` instead. A log row stays.
 fn raised_instead(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Splice> {
-    let is_class = |word: &&Word<'_>| word.text == "," || PASSING_ERRORS.contains(&word.text);
+    let is_class = |word: &&Word<'_>| word.is(",") || PASSING_ERRORS.iter().any(|class| word.is(class));
     let classes = handler.words[1..].iter().take_while(is_class).count();
     let (head, action) = handler.words.split_at(1 + classes);
     if classes == 0 || !swallows(editable, handler) {
@@ -108,12 +108,7 @@ fn only_reports(editable: &Editable<'_>, step: &StepFacts<'_>) -> bool {
     let [party @ Relation::Outside(_)] = step.targets()[..] else {
         return false;
     };
-    let mut usual = editable
-        .design
-        .blocks
-        .iter()
-        .flat_map(|block| &block.steps)
-        .filter(|other| other.is_usual);
+    let mut usual = editable.design.steps().filter(|other| other.is_usual);
     let mut promises = editable.scenario.promises.iter();
     !usual.any(|other| other.targets().contains(&party))
         && !promises.any(|promise| {

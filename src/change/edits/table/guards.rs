@@ -5,6 +5,7 @@ use crate::change::edits::reading::words::{
     action, assignments, does, encloses, exits, is_about, is_inline, lines_of, mentions, table, variable, whole_action,
 };
 use crate::change::edits::writing::blocks::{indented, replaced};
+use crate::language::identifier;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
 use crate::model::program::design::StepFacts;
 
@@ -197,7 +198,7 @@ fn with_state_kept(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splic
         let is_plain = ["or", "returning", "within", place.1]
             .iter()
             .all(|word| !filter.has(word));
-        is_plain.then(|| editable.appended(action(line), &format!(" and {} = {claimed}", place.1)))
+        is_plain.then(|| editable.appended(action(line), &format!(" and {} = {claimed}", identifier(place.1))))
     };
     lines.iter().filter(|line| is_end(line)).map(guard).collect()
 }
@@ -209,7 +210,7 @@ fn state_set<'b>(line: &'b Block<'b>) -> Option<((&'b str, &'b str), &'b str)> {
         .items()
         .into_iter()
         .find_map(|item| match item {
-            [column, _, state] if state.kind == WordKind::Text => Some(((table(words)?, column.text), state.text)),
+            [column, _, state] if state.kind == WordKind::Text => Some(((table(words)?, column.name()), state.text)),
             _ => None,
         })
 }

@@ -13,7 +13,7 @@ pub fn key_by_consumer(editable: &Editable<'_>) -> Vec<String> {
 
 /// True if several lines insert into a table, in different blocks that are no inputs.
 fn is_shared(editable: &Editable<'_>, table: &Table<'_>) -> bool {
-    let blocks = editable.design.blocks.iter().filter(|block| !block.is_input());
+    let blocks = editable.passes().filter(|block| !block.is_input());
     let mut inserts = blocks
         .flat_map(|block| &block.steps)
         .filter(|step| step.inserts_into(table.relation));
@@ -27,32 +27,31 @@ fn is_shared(editable: &Editable<'_>, table: &Table<'_>) -> bool {
 }
 
 fn keyed_by_consumer(editable: &Editable<'_>, table: &Table<'_>) -> Option<Vec<Splice>> {
-    let (columns, name) = (table.items(), &table.schema.name);
-    if table.schema.column("consumer").is_some() {
-        return Some(vec![widened_key(&columns)?]);
-    }
-
-    let mut splices = with_consumer_column(editable, &columns)?;
-    for service in editable.declared("service") {
-        splices.extend(naming_consumer(service, name)?);
+    let mut splices = with_wider_key(editable, table)?;
+    if table.schema.column("consumer").is_none() {
+        splices.push(prepended(table.items().first()?, "consumer text, "));
+        for service in editable.declared("service") {
+            splices.extend(naming_consumer(service, &table.schema.name)?);
+        }
     }
     Some(splices)
 }
 
-/// Adds the existing column `consumer` to the key of its table.
-fn widened_key(columns: &[&[Word<'_>]]) -> Option<Splice> {
-    let constraint = columns
-        .iter()
-        .find(|column| column.begins("unique") || column.begins("primary key"))?;
-    let key = constraint.inside()?;
-    (!key.has("consumer")).then(|| prepended(key, "consumer, "))
-}
-
-/// Adds that column, and replaces the primary key by a key that includes it.
-fn with_consumer_column(editable: &Editable<'_>, columns: &[&[Word<'_>]]) -> Option<Vec<Splice>> {
+/// Adds `consumer` to the list of a key's columns. A primary key that stands behind its column is replaced by such a list.
+fn with_wider_key(editable: &Editable<'_>, table: &Table<'_>) -> Option<Vec<Splice>> {
+    for statement in editable.statements_of(table) {
+        if let Some(key) = statement
+            .words
+            .behind("primary key (")
+            .or(statement.words.behind("unique ("))
+        {
+            let has_consumer = key.split(|word| word.is(")")).next()?.has("consumer");
+            return (!has_consumer).then(|| vec![prepended(key, "consumer, ")]);
+        }
+    }
+    let columns = table.items();
     let id = columns.iter().find(|column| column[1..].has("primary key"))?;
     Some(vec![
-        prepended(columns[0], "consumer text, "),
         editable.removed(&id[id.locate("primary key")?]),
         editable.appended(columns.last()?, &format!(", unique (consumer, {})", id[0].text)),
     ])

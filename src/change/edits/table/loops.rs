@@ -31,7 +31,7 @@ fn batch_loop<'b>(
         .message?;
     let message = body.owner.name();
     let is_over_batch =
-        consumer.places[0].body().takes_batch() && body.owner.words.begins(&format!("for {message} in {batch}"));
+        editable.takes_batch(consumer.trigger) && body.owner.words.begins(&format!("for {message} in {batch}"));
     is_over_batch.then_some((consumer.source, batch, message))
 }
 

@@ -23,7 +23,7 @@ pub fn release_periodically(editable: &Editable<'_>) -> Vec<String> {
 }
 
 /// True if [`release_periodically`] has a cure for the claims of this table.
-pub(super) fn is_released_at_start(editable: &Editable<'_>, table: &str) -> bool {
+pub(super) fn is_released_at_start(editable: &Editable<'_>, table: Relation) -> bool {
     let release = recoveries(editable).flat_map(|recovery| recovery.release);
     let mut lines = release.flat_map(|statement| lines_of(&statement));
     lines.any(|line| editable.changes_rows_of(line, table))
@@ -234,7 +234,7 @@ fn asks_for_age<'e>(editable: &Editable<'_>, line: &'e Block<'e>, lines: &[&'e B
 
 /// True if a step updates rows that a worker updates too, or deletes the lock rows of one. A mere cleanup does neither.
 fn ends_claim(editable: &Editable<'_>, step: &StepFacts<'_>) -> bool {
-    editable.design.blocks.iter().any(|worker| {
+    editable.passes().any(|worker| {
         let does = |kind: WriteKind, table: &Relation| {
             let mut others = worker.steps.iter().filter(|other| other.line != step.line);
             others.any(|other| other.tables_with(kind).contains(table))

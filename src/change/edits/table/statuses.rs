@@ -60,9 +60,7 @@ pub fn in_handler(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
 fn status_updates<'s, 'p>(editable: &'s Editable<'p>) -> Vec<StatusUpdate<'s, 'p>> {
     let mut updates = Vec::new();
     let blocks = editable
-        .design
-        .blocks
-        .iter()
+        .passes()
         .filter(|block| block.receives() || block.is_called_again());
     let steps = blocks.flat_map(|block| block.steps.iter().map(move |step| (block, step)));
     for (block, step) in steps.filter(|(_, step)| step.is_usual) {

@@ -6,12 +6,12 @@ use crate::change::edits::reading::handler::Handler;
 use crate::change::edits::reading::outbox::outboxes;
 use crate::change::edits::reading::words::{action, does};
 use crate::change::edits::switches::{
-    AFTER, BEFORE, FIRST, LAST, ON, SwitchKind, WAIT, set_to, with_inbox, with_joined_inbox, with_lasting_lock,
+    AFTER, BEFORE, FIRST, LAST, ON, SKIP, SwitchKind, WAIT, set_to, set_where, with_inbox, with_joined_inbox,
+    with_lasting_lock,
 };
 use crate::change::edits::writing::borders::{with_rollbacks, with_transactions_in_caller};
 use crate::change::edits::writing::work_ids::with_id_known;
 use crate::language::outline::Block;
-use crate::language::outline::Words;
 
 /// Stores a request, or all requests of a handler, in the transaction of the work; a relay sends them.
 pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
@@ -33,7 +33,7 @@ pub fn inbox(editable: &Editable<'_>) -> Vec<String> {
         };
         texts.extend(editable.then(&known, |known| {
             let trigger = handler.find(known)?;
-            match trigger.words.has("batch") {
+            match known.takes_batch(trigger) {
                 true => textbook::with_changed(known, trigger, through_methods(known, loops::inbox_for_each)).next(),
                 false => with_inbox(known, trigger),
             }
@@ -71,7 +71,7 @@ pub fn mark_after_sending(editable: &Editable<'_>) -> Vec<String> {
 pub fn mark_before_sending(editable: &Editable<'_>) -> Vec<String> {
     let mut texts = set_to(editable, SwitchKind::Mark, BEFORE);
     for outbox in outboxes(editable) {
-        let is_mark = |line: &&Block<'_>| editable.changes_rows_of(line, &outbox.table.schema.name);
+        let is_mark = |line: &&Block<'_>| editable.changes_rows_of(line, outbox.table.relation);
         let Some(mark) = outbox.relay().trigger.descendants().into_iter().rfind(is_mark) else {
             continue;
         };
@@ -89,11 +89,8 @@ pub fn mark_before_sending(editable: &Editable<'_>) -> Vec<String> {
 
 /// The switch covers only rows that are changed later. `lock_any_read` covers other rows that a decision depends on.
 pub fn lock_rows(editable: &Editable<'_>) -> Vec<String> {
-    let mut waiting = set_to(editable, SwitchKind::Locks, WAIT);
     // A select that skips locked rows only lacks its transaction.
-    let skips = |text: &str| text.matches("skip locked").count();
-    waiting.retain(|text| skips(text) >= skips(editable.text));
-    let texts = waiting
+    let texts = set_where(editable, SwitchKind::Locks, WAIT, |current| current != SKIP)
         .into_iter()
         .chain(through_methods(editable, transactions::lock_any_read))
         .chain(with_lasting_lock(editable));

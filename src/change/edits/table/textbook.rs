@@ -14,7 +14,7 @@ use crate::change::edits::writing::borders::{with_rollbacks, with_transactions_i
 use crate::change::edits::writing::one_transaction::enclosed;
 use crate::change::edits::writing::work_ids::with_id_known;
 use crate::judge::describe::reaches_people;
-use crate::language::outline::{Block, Words};
+use crate::language::outline::Block;
 use crate::model::expression::Expr;
 use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::{AssignTarget, EffectCount, Instruction, Pc, PromiseKind, Relation};
@@ -174,7 +174,7 @@ fn in_each_round(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String>
 }
 
 fn first_in_transaction(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {
-    let handler = Handler::at(editable, trigger).filter(|_| !trigger.words.has("batch"))?;
+    let handler = Handler::at(editable, trigger).filter(|_| !editable.takes_batch(trigger))?;
     editable.then(&enclosed(editable, trigger, &[])?, |now| {
         with_consumer(now, handler.find(now)?, |consumer| {
             with_inbox_behind_begin(now, consumer)

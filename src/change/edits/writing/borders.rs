@@ -151,7 +151,7 @@ fn is_in_changed_pass(original: &Editable<'_>, edited: &Editable<'_>, line: &Blo
     let Some(pass) = edited.facts_of(line) else {
         return false;
     };
-    !original.design.blocks.iter().any(|old| {
+    !original.passes().any(|old| {
         let [before, after] = [old, pass].map(|block| block.steps.iter().map(StepFacts::is_border));
         old.service.name == pass.service.name && old.block.trigger == pass.block.trigger && before.eq(after)
     })

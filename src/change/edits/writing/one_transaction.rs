@@ -96,7 +96,7 @@ impl<'d> Work<'_, 'd> {
         let is_one_item = self
             .editable
             .is_run_by(line, |pass| pass.receives() || pass.is_handler());
-        let spans_loop = line.is("for") && is_one_item && !body.takes_batch();
+        let spans_loop = line.is("for") && is_one_item && !self.editable.takes_batch(body.trigger);
         let has_branches = only.handlers.iter().any(|handler| handler.is("else"));
         let stays_here = (spans_loop || has_branches) && !self.stays_outside(only);
 

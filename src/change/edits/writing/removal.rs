@@ -70,7 +70,7 @@ impl<'d> Removal<'d> {
             .members("promise", "waiting")
             .filter(|member| member.words.begins(&set))
             .collect();
-        gone.push(table.declaration);
+        gone.extend(editable.statements_of(&table));
         let is_gone = |block: &Block<'_>| self.is_cut(block) || gone.iter().any(|other| other.line == block.line);
         // Other databases can have a table of the same name.
         let is_about_it = |owner: &Block<'_>, line: &Block<'_>| match owner.is("service") {

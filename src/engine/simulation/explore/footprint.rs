@@ -11,7 +11,7 @@
 mod statement;
 
 use super::super::fingerprint::group_of;
-use crate::model::expression::{Expr, Function};
+use crate::model::expression::Function;
 use crate::model::program::{Destination, Instruction, Outside, Program, Relation, Request, Service, TriggerKind};
 use crate::model::sql::Statement;
 use statement::needs_whole_database;
@@ -307,11 +307,8 @@ fn broker_of(program: &Program, request: &Request) -> Option<u16> {
 fn uses_fresh(service: &Service) -> bool {
     let code = service.code.iter().flat_map(Instruction::exprs);
     let memory = service.memory.iter().map(|(_, initial)| initial);
-    let mut calls_fresh = false;
-    for expr in code.chain(memory) {
-        expr.visit(&mut |part| calls_fresh |= matches!(part, Expr::Call(Function::Fresh, _)));
-    }
-    calls_fresh
+    code.chain(memory)
+        .any(|expr| expr.calls(&|function| function == Function::Fresh))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Facts about the steps of a block: their writes, locks, requests and transactions. They include the methods that the block runs.
 
 use super::step::{StepFacts, WriteKind, operands};
-use super::usage::{callers, has_loop, is_counted, only_fills_unread_table};
+use super::usage::{is_counted, only_fills_unread_table};
 use crate::base::value::{Name, Value};
 use crate::model::expression::{ErrorClass, Expr, Operator};
 use crate::model::program::control_flow::{Transactions, Ways};
@@ -82,6 +82,12 @@ impl<'p> BlockFacts<'p> {
         matches!(self.kind, TriggerKind::Receive { .. })
     }
 
+    /// True for a `receive` whose variable is a list of messages.
+    pub fn takes_batch(&self) -> bool {
+        let settings = &self.scenario.program.settings;
+        settings.intake(self.block.service, self.block.trigger).batch.is_some()
+    }
+
     pub fn is_handler(&self) -> bool {
         matches!(self.kind, TriggerKind::Handle { .. })
     }
@@ -143,11 +149,11 @@ impl<'p> BlockFacts<'p> {
         let mut callee = self.block;
         // Handlers can call each other in a circle.
         for _ in 0..CALLERS_MAX {
-            let [caller] = callers(program, callee)[..] else {
+            let [caller] = callee.callers(program)[..] else {
                 return self.is_handler();
             };
             match caller.kind(program) {
-                _ if has_loop(program, caller) => return true,
+                _ if caller.has_loop(program) => return true,
                 TriggerKind::Handle { .. } => callee = caller,
                 kind => return !matches!(kind, TriggerKind::At { times: 1, .. }),
             }

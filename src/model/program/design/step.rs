@@ -110,10 +110,8 @@ impl<'p> StepFacts<'p> {
         !self.changed_tables().is_empty()
     }
 
-    pub fn changes_rows_of(&self, name: &str) -> bool {
-        self.changed_tables()
-            .into_iter()
-            .any(|table| self.program.short_relation_name(table).eq_ignore_ascii_case(name))
+    pub fn changes_rows_of(&self, table: Relation) -> bool {
+        self.changed_tables().contains(&table)
     }
 
     /// True if a condition of its statement reads this column.
@@ -123,17 +121,12 @@ impl<'p> StepFacts<'p> {
     }
 
     /// True if a condition on this table reads a column that is in no unique key.
-    pub fn asks_for_state_of(&self, name: &str) -> bool {
-        self.selected_tables().into_iter().any(|table| {
-            let Some((statement, schema)) = self.statement().zip(self.program.table_schema(table)) else {
-                return false;
-            };
-            let keys = Vec::from_iter(schema.uniques.iter().flat_map(|key| &key.columns));
-            schema.name.eq_ignore_ascii_case(name)
-                && condition_columns(statement, table)
-                    .iter()
-                    .any(|column| !keys.contains(&column))
-        })
+    pub fn asks_for_state_of(&self, table: Relation) -> bool {
+        let Some((statement, schema)) = self.statement().zip(self.program.table_schema(table)) else {
+            return false;
+        };
+        let is_key = |column: &u16| schema.uniques.iter().any(|key| key.columns.contains(column));
+        self.selected_tables().contains(&table) && !condition_columns(statement, table).iter().all(is_key)
     }
 
     /// True for a change of an existing row. An insert is the work itself, not its mark, and so is a count.
@@ -200,15 +193,8 @@ impl<'p> StepFacts<'p> {
 
     /// The queue that it empties, or the tables whose rows it takes. A change takes its own rows only with `returning`.
     pub fn sources(&self) -> Vec<Relation> {
-        if let Request::Redrive { from, .. } = *self.request {
-            return vec![Relation::Queue(from)];
-        }
-        let Some((database, statement)) = self.request.sql() else {
-            return Vec::new();
-        };
-        let tables = statement.tables_read().into_iter();
-        let mut sources = Vec::from_iter(tables.map(|table| Relation::Table { database, table }));
-        if !statement.returns_changed_rows() {
+        let mut sources = self.request.read_relations();
+        if !self.statement().is_some_and(Statement::returns_changed_rows) {
             let changed = self.changed_tables();
             sources.retain(|table| !changed.contains(table));
         }
@@ -245,33 +231,8 @@ impl<'p> StepFacts<'p> {
         tables.map(|table| Relation::Table { database, table }).collect()
     }
 
-    /// Table, column and new value of each assignment of an update or an upsert.
     pub fn assignments(&self) -> Vec<(Relation, u16, &'p Expr)> {
-        let Some((database, statement)) = self.request.sql() else {
-            return Vec::new();
-        };
-        let mut found = Vec::new();
-        for part in statement.steps() {
-            let (table, set) = match part {
-                Statement::Update(update) => (update.table, &update.set),
-                Statement::Insert(insert) => {
-                    let Some(update) = insert
-                        .on_conflict
-                        .as_ref()
-                        .and_then(|conflict| conflict.update.as_ref())
-                    else {
-                        continue;
-                    };
-                    (insert.table, &update.set)
-                }
-                _ => continue,
-            };
-            found.extend(
-                set.iter()
-                    .map(|(column, value)| (Relation::Table { database, table }, *column, value)),
-            );
-        }
-        found
+        self.request.assignments()
     }
 
     /// The columns that it counts up or down, as for stock or attempts.

@@ -1,32 +1,10 @@
-//! The users of a handler or a table, in the whole scenario.
+//! The use of a table in the whole scenario: whether a promise counts it, and whether its rows decide anything.
 
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::table_access::TableAccess;
 use crate::model::program::{Instruction, Program, PromiseKind, Relation, Request, Scenario};
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
-
-/// The block of each `call` of a handler.
-pub(super) fn callers(program: &Program, callee: TriggerBlock) -> Vec<TriggerBlock> {
-    let mut found = Vec::new();
-    for block in TriggerBlock::all(program) {
-        for (.., request) in block.steps(program) {
-            if let Request::CallService { service, trigger, .. } = *request
-                && callee == (TriggerBlock { service, trigger })
-            {
-                found.push(block);
-            }
-        }
-    }
-    found
-}
-
-pub(super) fn has_loop(program: &Program, block: TriggerBlock) -> bool {
-    let code = &block.service(program).code;
-    block
-        .range(program)
-        .any(|pc| matches!(code[pc as usize], Instruction::Jump(to) if to < pc))
-}
 
 /// A promise that only limits the rows does not count them: an outbox can have such a one.
 pub(super) fn is_counted(scenario: &Scenario, table: Relation) -> bool {
@@ -71,11 +49,10 @@ pub(super) fn only_written_tables(scenario: &Scenario) -> Vec<Relation> {
 
 /// The tables whose rows decide what a request returns, whether it fails, or what it writes to another table.
 fn consulted(program: &Program, request: &Request, has_result: bool) -> Vec<Relation> {
-    let (Some((database, statement)), Some((written, _))) = (request.sql(), TableAccess::of(request)) else {
+    let (Some((_, statement)), Some((written, _))) = (request.sql(), TableAccess::of(request)) else {
         return Vec::new();
     };
-    let read = statement.tables_read().into_iter();
-    let mut tables = Vec::from_iter(read.map(|table| Relation::Table { database, table }));
+    let mut tables = request.read_relations();
     match statement {
         Statement::Update(_) | Statement::Delete(_) if !has_result => tables.retain(|table| *table != written),
         Statement::Insert(insert) if !has_result => {

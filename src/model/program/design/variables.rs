@@ -46,10 +46,6 @@ impl Derived {
     }
 
     pub fn is_read_by(&self, instruction: &Instruction) -> bool {
-        let mut is_read = false;
-        for expr in instruction.exprs() {
-            expr.visit(&mut |part| is_read |= self.has(part));
-        }
-        is_read
+        instruction.reads(&|part| self.has(part))
     }
 }

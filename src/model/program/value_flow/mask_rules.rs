@@ -166,16 +166,16 @@ fn counts_unseen(service: &Service) -> bool {
 }
 
 fn counts_rows(statement: &Statement) -> bool {
-    let mut has_total = false;
-    for expr in statement.nested_exprs() {
-        expr.visit(&mut |part| {
-            has_total |= matches!(
-                part,
-                Expr::Aggregate(Aggregate::Count | Aggregate::Sum | Aggregate::Average, _)
-            )
-        });
-    }
-    has_total
+    let is_total = |part: &Expr| {
+        matches!(
+            part,
+            Expr::Aggregate(Aggregate::Count | Aggregate::Sum | Aggregate::Average, _)
+        )
+    };
+    statement
+        .nested_exprs()
+        .into_iter()
+        .any(|expr| expr.contains(&is_total))
         || statement.calls(&Function::reads_transaction_ids)
         || statement
             .nested_selects()

@@ -156,14 +156,9 @@ fn unique_keys(program: &Program, relation: Relation) -> Vec<Vec<&Name>> {
 /// The first table that each poller reads.
 fn polled_tables(program: &Program) -> Vec<Relation> {
     let pollers = TriggerBlock::all(program).filter(|block| matches!(block.kind(program), TriggerKind::Every(_)));
-    let first_table = |block: TriggerBlock| {
-        let mut statements = block.steps(program).filter_map(|(.., request)| request.sql());
-        statements.find_map(|(database, statement)| {
-            let table = *statement.tables_read().first()?;
-            Some(Relation::Table { database, table })
-        })
-    };
-    pollers.filter_map(first_table).collect()
+    pollers
+        .filter_map(|poller| poller.inputs(program).first().copied())
+        .collect()
 }
 
 fn field_of_message(holder: &Holder) -> Option<&Name> {

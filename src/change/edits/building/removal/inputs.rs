@@ -130,7 +130,7 @@ fn only_sets_status(editable: &Editable<'_>, block: TriggerBlock) -> bool {
         [(table, column, _)] => program.status_column(table).is_some_and(|(status, _)| status == column),
         _ => false,
     };
-    let mut facts = editable.design.blocks.iter().filter(|facts| facts.block == block);
+    let mut facts = editable.passes().filter(|facts| facts.block == block);
     ServiceInput::all(program, block.service).len() > 1
         && facts.all(|facts| {
             facts

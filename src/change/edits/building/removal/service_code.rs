@@ -88,13 +88,7 @@ impl<'p> ServiceCode<'p> {
                 .filter(goes)
                 .filter_map(|pc| target(self.at(pc))),
         );
-        let reads_result = |instruction: &&Instruction| {
-            let mut is_read = false;
-            for expr in instruction.exprs() {
-                expr.visit(&mut |part| is_read |= results.contains(part));
-            }
-            is_read
-        };
+        let reads_result = |instruction: &&Instruction| instruction.reads(&|part| results.contains(part));
         let mut readers = nodes.into_iter().map(|pc| match self.at(pc) {
             // The `ForStart` before it reads its list.
             Instruction::ForNext { .. } => self.at(pc - 1),
@@ -224,20 +218,12 @@ impl<'p> ServiceCode<'p> {
     /// The names of the remaining parts that a request reads, writes or calls.
     fn parts_of(&self, request: &Request) -> Vec<String> {
         let program = self.remainder.program;
-        let mut relations = program.written_by(request);
+        let mut relations = [program.written_by(request), request.read_relations()].concat();
         match *request {
             Request::CallService { service, .. } => {
                 return vec![program.services[usize::from(service)].name.to_string()];
             }
-            Request::Redrive { from, to } => relations.extend([from, to].map(Relation::Queue)),
-            Request::Sql {
-                database,
-                ref statement,
-                ..
-            } => {
-                let tables = statement.tables_read().into_iter();
-                relations.extend(tables.map(|table| Relation::Table { database, table }));
-            }
+            Request::Redrive { to, .. } => relations.push(Relation::Queue(to)),
             _ => {}
         }
         self.remainder.names(relations)

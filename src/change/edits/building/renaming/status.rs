@@ -31,9 +31,7 @@ pub(crate) fn statuses_of(text: &str, scenario: &Scenario, part: Part, input: us
         _ => Vec::new(),
     };
     let blocks = editable
-        .design
-        .blocks
-        .iter()
+        .passes()
         .filter(|facts| inputs.iter().any(|input| input.blocks.contains(&facts.block)));
     for step in blocks.flat_map(|facts| &facts.steps) {
         for status in places.iter().flat_map(|place| set_by(step, *place)) {

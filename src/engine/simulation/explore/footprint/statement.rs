@@ -167,11 +167,7 @@ fn collect_sub_selects<'e>(selects: Vec<&'e Rc<Select>>, found: &mut Vec<&'e Sel
 
 /// True for a column that decides on the keys of a row, also by the condition of a partial index.
 fn is_key(schema: &TableSchema, column: u16) -> bool {
-    let decides = |filter: &Expr| {
-        let mut uses = false;
-        filter.visit(&mut |part| uses |= *part == Expr::Column { depth: 0, column });
-        uses
-    };
+    let decides = |filter: &Expr| filter.contains(&|part| *part == Expr::Column { depth: 0, column });
     let mut uniques = schema.uniques.iter();
     uniques.any(|unique| unique.columns.contains(&column) || unique.filter.as_ref().is_some_and(decides))
 }
