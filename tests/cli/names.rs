@@ -94,5 +94,27 @@ promise one bus.events for each db.movies matching effect.id = cause.id
 
     finding["subject"] = "movy 1001".into();
     let baseline = File::new("movies.json", report.to_string().as_bytes());
-    assert_eq!(status(&["check", design.path(), "--baseline", baseline.path()]), Some(0));
+    assert_eq!(
+        status(&["check", design.path(), "--baseline", baseline.path()]),
+        Some(0)
+    );
+}
+
+#[test]
+fn a_limit_of_attempts_is_known_by_the_error_that_adds_to_its_counter() {
+    let text = "scenario strikes
+outside bank (id int)
+service Payer
+  memory strikes = 0
+  every 1s
+    if strikes >= 3 done
+    call bank (id = 1)
+    on error strikes = strikes + 1
+";
+    let has_limit = |text: &str| {
+        let numbers = crashpoint::change::bound::numbers(text, &crate::support::read(text));
+        numbers.iter().any(|number| number.value == Some(3))
+    };
+    assert!(has_limit(text));
+    assert!(!has_limit(&replaced(text, "on error strikes", "strikes")));
 }

@@ -14,7 +14,7 @@ const QUEUE_RULES: [NumberKind; 4] = [
     NumberKind::Dedupe,
 ];
 
-/// Parts of the names of columns and variables that count attempts.
+/// Parts of the names of columns and variables that count attempts. Others do so if an error adds to them.
 const COUNTERS: [&str; 5] = ["attempt", "tries", "retry", "deliveries", "failures"];
 
 pub(super) struct NumberPlace {
@@ -108,13 +108,13 @@ pub(super) fn places(outline: &Outline<'_>) -> Vec<NumberPlace> {
             .declared("outside")
             .map(|party| NumberPlace::clause(party, NumberKind::Takes)),
     );
-    let deletes = deletes(outline);
+    let (deletes, counters) = (deletes(outline), counters_of_errors(outline));
     for owner in outline.declared("database").chain(outline.declared("service")) {
         let members = owner.children.iter().filter(|block| !block.is("client"));
         let blocks = members.flat_map(Block::descendants);
         // Initial rows are data, not design.
         for block in blocks.filter(|block| owner.is("service") || !block.is("insert")) {
-            let at = |index| in_statement(block, index, owner.name(), &deletes);
+            let at = |index| in_statement(block, index, owner.name(), &deletes, &counters);
             found.extend((1..block.words.len()).filter_map(at));
         }
     }
@@ -153,7 +153,13 @@ fn in_fault(block: &Block<'_>) -> Vec<NumberPlace> {
 }
 
 /// Returns the number at this word index, if any. The preceding word decides its kind.
-fn in_statement(block: &Block<'_>, index: usize, owner: &str, deletes: &[&[Word<'_>]]) -> Option<NumberPlace> {
+fn in_statement(
+    block: &Block<'_>,
+    index: usize,
+    owner: &str,
+    deletes: &[&[Word<'_>]],
+    counters: &[&str],
+) -> Option<NumberPlace> {
     let (before, word, rest) = (&block.words[..index], &block.words[index], &block.words[index + 1..]);
     let previous = before.last()?;
     let (kind, subject) = match word.kind {
@@ -178,19 +184,29 @@ fn in_statement(block: &Block<'_>, index: usize, owner: &str, deletes: &[&[Word<
         WordKind::Text if (previous.is("interval") || rest.begins(":: interval")) && value_of(word).is_some() => {
             interval(block, before, owner, deletes)
         }
-        WordKind::Int(1..) if is_tries(before, rest) => (NumberKind::Tries, owner),
+        WordKind::Int(1..) if is_tries(before, rest, counters) => (NumberKind::Tries, owner),
         _ => return None,
     };
     Some(NumberPlace::of(word, block, kind, subject))
 }
 
-fn is_tries(before: &[Word<'_>], rest: &[Word<'_>]) -> bool {
+/// The names in front of `+ 1` in the handlers of errors.
+fn counters_of_errors<'t>(outline: &'t Outline<'_>) -> Vec<&'t str> {
+    let lines = outline.declared("service").flat_map(Block::descendants);
+    let handlers = lines.filter(|line| line.is("on")).flat_map(Block::descendants);
+    let sums = handlers.flat_map(|line| line.words.windows(3));
+    sums.filter(|sum| sum[1..].begins("+ 1"))
+        .map(|sum| sum[0].text)
+        .collect()
+}
+
+fn is_tries(before: &[Word<'_>], rest: &[Word<'_>], counters: &[&str]) -> bool {
     match before {
         [.., last] if last.is("repeat") => rest.begins("times"),
         [.., last] if last.is("times") => before.has("keep"),
         [.., name, sign] if ["<", "<=", ">", ">="].iter().any(|known| sign.is(known)) => {
-            let name = name.text.to_lowercase();
-            COUNTERS.iter().any(|part| name.contains(part))
+            let lowercase = name.text.to_lowercase();
+            counters.contains(&name.text) || COUNTERS.iter().any(|part| lowercase.contains(part))
         }
         _ => false,
     }
