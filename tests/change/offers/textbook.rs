@@ -243,7 +243,11 @@ fn a_mail_in_a_shared_outbox_can_still_be_sent_at_most_once() {
     let names = Vec::from_iter(choices.iter().map(named));
     assert_eq!(
         names,
-        ["choice perhaps-twice", "choice perhaps-never + mark-before-sending"]
+        [
+            "choice perhaps-twice",
+            "choice perhaps-never + mark-before-sending",
+            "repair idempotency-key"
+        ]
     );
     assert_has(&choices[1].text, "promise one carrier");
 }
