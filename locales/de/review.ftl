@@ -42,7 +42,6 @@ review-transaction = Die Schritte von `{ $first }` bis `{ $last }` in einer Tran
 review-own-transaction = `{ $line }` in einer eigenen Transaktion ausführen.
 review-step-inbox = Zuerst `{ $id }` in die Inbox eintragen, als Consumer `{ $consumer }`.
 review-step-inbox-id = Zuerst die ID der Nachricht in die Inbox eintragen, als Consumer `{ $consumer }`.
-review-step-inbox-alone = Zuerst `{ $id }` in die Inbox eintragen.
 review-step-outbox = { $request ->
     [call] Statt `{ $target }` aufzurufen, den Aufruf in der Transaktion in die Outbox eintragen.
    *[message] Statt an `{ $target }` zu senden, die Nachricht in der Transaktion in die Outbox eintragen.

@@ -49,7 +49,6 @@ review-own-transaction = Run `{ $line }` in a transaction of its own.
 # Arguments: $consumer, $id
 review-step-inbox = First insert `{ $id }` into the inbox, as consumer `{ $consumer }`.
 review-step-inbox-id = First insert the id of the message into the inbox, as consumer `{ $consumer }`.
-review-step-inbox-alone = First insert `{ $id }` into the inbox.
 # Arguments: $request, $target
 review-step-outbox = { $request ->
     [call] Where it calls `{ $target }`, insert that call into the outbox instead, in the transaction.

@@ -3,6 +3,7 @@
 use super::offers::offers;
 use crate::support::read;
 use crate::texts::{command, fixture, preset, replaced};
+use crashpoint::change::edits::OfferKind;
 use crashpoint::model::program::design::Design;
 
 fn input(name: &str) -> String {
@@ -104,7 +105,7 @@ fn a_review_calls_an_inbox_that_the_user_has_typed_an_inbox() {
     let before = format!("{}/tests/fixtures/reading/pasted-no-repair.crash", crate::ROOT);
     let (_, review) = command(&["share", "--as", "markdown", &before], &input("own-inbox"));
     assert!(review.contains("| inbox |"), "{review}");
-    assert!(review.contains("into the inbox, as consumer `'billing'`"), "{review}");
+    assert!(review.contains("fresh_one = INSERT INTO seen"), "{review}");
     // The SQL of the textbook has other columns than the table that was checked.
     assert!(!review.contains("create table seen"), "{review}");
 }
@@ -116,5 +117,23 @@ fn a_queue_with_the_name_of_a_clause_gets_its_inbox() {
             .into_iter()
             .next();
         assert_eq!(first.map(|offer| offer.edits), Some(vec!["inbox"]), "{name}");
+    }
+}
+
+#[test]
+fn a_review_calls_an_outbox_that_the_user_has_typed_an_outbox() {
+    let before = format!("{}/tests/fixtures/reading/quoted-outbox.crash", crate::ROOT);
+    let (_, review) = command(&["share", "--as", "markdown", &before], &input("own-outbox"));
+    assert!(review.contains("| outbox |"), "{review}");
+}
+
+#[test]
+fn a_schema_or_a_reserved_word_in_the_name_of_a_table_hides_no_repair() {
+    for (name, edit) in [
+        ("shared-inbox-in-schema", "inbox-key"),
+        ("check-then-insert-in-order", "unique-index"),
+    ] {
+        let first = offers(&input(name)).into_iter().next().expect("an offer");
+        assert_eq!((first.kind, first.edits), (OfferKind::Repair, vec![edit]), "{name}");
     }
 }

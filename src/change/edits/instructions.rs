@@ -17,6 +17,7 @@ use super::reading::editable::Editable;
 use super::reading::outbox::{Outbox, outboxes};
 use crate::language::outline::Block;
 use crate::model::program::Scenario;
+use crate::model::program::design::WriteKind;
 
 /// One thing to do. Lines and fields are as the text has them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,8 +29,7 @@ pub(crate) enum Instruction {
         last: String,
     },
     Inbox {
-        /// `None` for an inbox that stores none.
-        consumer: Option<String>,
+        consumer: String,
         id: String,
     },
     /// The message or call goes into the outbox, and is no longer sent by the handler.
@@ -84,6 +84,21 @@ pub(crate) struct PartChange {
     pub part: String,
     pub handler: Option<HandlerName>,
     pub instructions: Vec<Instruction>,
+    /// The handler has a further entry in an inbox, be it that of the textbook or one that the user has typed.
+    pub gains_inbox: bool,
+    pub gains_outbox: bool,
+}
+
+impl PartChange {
+    fn of_whole(part: &Block<'_>, instructions: Vec<Instruction>) -> PartChange {
+        PartChange {
+            part: part.name().to_owned(),
+            handler: None,
+            instructions,
+            gains_inbox: false,
+            gains_outbox: false,
+        }
+    }
 }
 
 /// One of the two texts that are compared.
@@ -107,6 +122,17 @@ impl<'d> Version<'d> {
     fn outbox_of_relay(&self, trigger: &Block<'_>) -> Option<&Outbox<'d>> {
         let mut outboxes = self.outboxes.iter();
         outboxes.find(|outbox| outbox.relay().trigger.line == trigger.line)
+    }
+
+    /// The numbers of lines of a handler that insert into an inbox, and into an outbox.
+    fn entries_of(&self, handler: &Block<'_>) -> [usize; 2] {
+        let lines = handler.descendants().into_iter();
+        let steps = Vec::from_iter(lines.filter_map(|line| self.editable.steps_at(line).next()));
+        let inserted = steps.iter().flat_map(|step| step.tables_with(WriteKind::Insert));
+        [
+            steps.iter().filter(|step| step.is_inbox_entry()).count(),
+            inserted.filter(|table| self.editable.design.is_outbox(*table)).count(),
+        ]
     }
 
     /// True for a service that is nothing but the relay of an outbox.
@@ -139,7 +165,15 @@ fn service_changes(before: &Version<'_>, after: &Version<'_>, service: &Block<'_
     for handler in &service.children {
         let name = HandlerName::of(service, handler);
         match name.find(before.editable) {
-            Some(old) => of_handlers.push((Some(name), handler_change::between(before, old, after, handler))),
+            Some(old) => {
+                let (had, has) = (before.entries_of(old), after.entries_of(handler));
+                of_handlers.push(PartChange {
+                    handler: Some(name),
+                    gains_inbox: has[0] > had[0],
+                    gains_outbox: has[1] > had[1],
+                    ..PartChange::of_whole(service, handler_change::between(before, old, after, handler))
+                });
+            }
             None => of_service.push(Instruction::Add {
                 line: on_one_line(after.editable, handler),
                 behind: None,
@@ -152,14 +186,5 @@ fn service_changes(before: &Version<'_>, after: &Version<'_>, service: &Block<'_
         line: before.editable.code(&old.words),
     }));
 
-    let change = |(handler, instructions)| PartChange {
-        part: service.name().to_owned(),
-        handler,
-        instructions,
-    };
-    [(None, of_service)]
-        .into_iter()
-        .chain(of_handlers)
-        .map(change)
-        .collect()
+    [vec![PartChange::of_whole(service, of_service)], of_handlers].concat()
 }

@@ -1,9 +1,7 @@
-//! Reads `o.id` as `id` in SQL that has only one table, and `public.orders` as `orders`. A table and a condition then have the same
-//! words in every statement.
+//! Reads `o.id` as `id` in SQL that has only one table, so that a condition has the same words in every statement.
 
 use super::{Block, Outline, Word, Words};
 use crate::base::sorting::SharedSort;
-use crate::language::ast::DEFAULT_SCHEMA;
 use std::ops::Range;
 
 const VERBS: [&str; 4] = ["select", "insert", "update", "delete"];
@@ -36,8 +34,6 @@ impl<'t> Outline<'t> {
 
 fn remove_qualifiers(block: &mut Block<'_>, removed: &mut Vec<Range<usize>>) {
     let mut found = qualifiers(&block.words);
-    let schemas = block.words.windows(3).filter(|words| names_default_schema(words));
-    found.extend(schemas.map(|words| words[1..].span()));
     found.sort_shared_by_key(|qualifier| qualifier.start);
     block
         .words
@@ -79,15 +75,6 @@ fn qualifiers(mut rest: &[Word<'_>]) -> Vec<Range<usize>> {
         }
     }
     found
-}
-
-/// True for `from public .`.
-fn names_default_schema(words: &[Word<'_>]) -> bool {
-    ["from", "into", "update", "join"]
-        .iter()
-        .any(|before| words[0].is(before))
-        && words[1].is(DEFAULT_SCHEMA)
-        && words[2].is(".")
 }
 
 fn is_verb(word: &Word<'_>) -> bool {

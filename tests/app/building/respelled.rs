@@ -19,7 +19,7 @@ const RESPELLINGS: [(&str, Respelling); 6] = [
     ("quotes", quotes),
     ("create table", |outline, _| as_script(outline, "  ")),
     ("first column", |outline, _| as_script(outline, "")),
-    ("schema public", schema_public),
+    ("schema", schema),
     ("dump", dump),
 ];
 
@@ -91,13 +91,13 @@ fn quotes(outline: &Outline<'_>, scenario: &Scenario) -> Vec<Splice> {
     )
 }
 
-fn schema_public(outline: &Outline<'_>, scenario: &Scenario) -> Vec<Splice> {
+fn schema(outline: &Outline<'_>, scenario: &Scenario) -> Vec<Splice> {
     let mut words = names(outline);
     words.retain(|(before, word, _)| is_table(scenario, word) && ["from", "into", "update"].contains(before));
     Vec::from_iter(
         words
             .iter()
-            .map(|(_, word, _)| (word.span(), format!("public.{}", word.text))),
+            .map(|(_, word, _)| (word.span(), format!("app.{}", word.text))),
     )
 }
 
@@ -154,7 +154,7 @@ fn content(text: &str, scenario: &Scenario) -> String {
     for word in others.flat_map(Block::descendants).flat_map(|line| &line.words) {
         content += &format!("{} ", word.name());
     }
-    content.to_lowercase().replace("public . ", "")
+    content.to_lowercase().replace("app . ", "")
 }
 
 /// The roles of a design, and each design that a switch or an edit makes of it.

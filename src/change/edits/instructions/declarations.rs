@@ -40,11 +40,6 @@ impl Version<'_> {
 }
 
 pub(super) fn changes(before: &Version<'_>, after: &Version<'_>) -> Vec<PartChange> {
-    let change = |block: &Block<'_>, instructions| PartChange {
-        part: block.name().to_owned(),
-        handler: None,
-        instructions,
-    };
     let mut changes = Vec::new();
     for kind in KINDS {
         for new in after.editable.declared(kind) {
@@ -57,12 +52,12 @@ pub(super) fn changes(before: &Version<'_>, after: &Version<'_>) -> Vec<PartChan
                 .concat(),
                 None => Vec::from_iter(added(after, new)),
             };
-            changes.push(change(new, instructions));
+            changes.push(PartChange::of_whole(new, instructions));
         }
         let is_gone = |old: &&Block<'_>| after.editable.declared(kind).all(|new| new.name() != old.name());
         for old in before.editable.declared(kind).filter(is_gone) {
             let line = before.editable.code(&old.words);
-            changes.push(change(old, vec![Instruction::Remove { line }]));
+            changes.push(PartChange::of_whole(old, vec![Instruction::Remove { line }]));
         }
     }
     changes

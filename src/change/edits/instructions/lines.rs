@@ -1,12 +1,11 @@
 //! The lines of a handler in a form that two designs can be compared in: without what an inbox or an outbox brings along.
 
 use super::Version;
-use crate::base::value::Name;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::outbox::Outbox;
 use crate::change::edits::reading::words::{action, does, encloses, is_inline, name};
+use crate::change::edits::writing::inbox_lines::has_inbox_columns;
 use crate::language::outline::{Block, Outline, Word, Words};
-use crate::model::expression::Expr;
 use crate::model::program::design::StepFacts;
 
 pub(super) struct Line<'d> {
@@ -19,7 +18,7 @@ pub(super) struct Line<'d> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Role {
     Inbox {
-        consumer: Option<String>,
+        consumer: String,
         id: String,
     },
     /// An insert into an outbox, with one request that the relay makes for it.
@@ -141,23 +140,17 @@ fn plain_line<'d>(design: &Version<'d>, block: &'d Block<'d>) -> Line<'d> {
     }
 }
 
+/// `None` for an inbox of another form than the textbook's. Its lines are given as they are.
 fn inbox_role(editable: &Editable<'_>, block: &Block<'_>) -> Option<Role> {
-    let entry = editable.steps_at(block).find(|step| step.is_inbox_entry())?;
-    let variables = &editable.facts_of(block)?.service.local_names;
-    let ids: Option<Vec<String>> = entry.stored_ids().into_iter().map(|id| path(id, variables)).collect();
+    let entry = editable.steps_at(block).find(|step| !step.has_result)?;
+    editable.table(entry.inbox?).filter(has_inbox_columns)?;
+    let [consumer, id] = block.words.behind("values")?.inside()?.items()[..] else {
+        return None;
+    };
     Some(Role::Inbox {
-        consumer: entry.stored_consumer().map(|consumer| format!("'{consumer}'")),
-        id: ids.filter(|ids| !ids.is_empty())?.join(", "),
+        consumer: editable.code(consumer),
+        id: editable.code(id).replace("::text", "").replace(':', ""),
     })
-}
-
-/// A variable or its field, as a text writes it: `m.id`.
-fn path(value: &Expr, variables: &[Name]) -> Option<String> {
-    match value {
-        Expr::Local(slot) => Some(variables[usize::from(*slot)].to_string()),
-        Expr::Field(owner, field) => Some(format!("{}.{field}", path(owner, variables)?)),
-        _ => None,
-    }
 }
 
 /// A block with the blocks within it: `if known { ack m; done }`.

@@ -9,7 +9,7 @@ use crate::change::edits::writing::inbox_lines::has_inbox_columns;
 use crate::language::outline::Block;
 use crate::model::program::Scenario;
 
-/// A database with at least one outbox or inbox. The name of a table has quotes if it needs them.
+/// A database with at least one outbox or inbox. Names of tables are as the text has them, perhaps with quotes and a schema.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DatabaseStorage {
     pub database: String,

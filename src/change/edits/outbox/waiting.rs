@@ -22,7 +22,7 @@ pub(super) fn new_lines<'d>(editable: &'d Editable<'d>, database: &Block<'_>, ro
             let line = format!(
                 "waiting in {}.{} where {own_rows}{condition}not sent",
                 database.name(),
-                rows.table
+                rows.table.rsplit('.').next()?.trim_matches('"')
             );
             with_waiting(editable, promise, &line)
         }));

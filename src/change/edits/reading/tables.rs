@@ -3,6 +3,7 @@
 
 use super::editable::{Editable, free};
 use super::words::mentions;
+use crate::language::ast::DEFAULT_SCHEMA;
 use crate::language::identifier;
 use crate::language::outline::{Block, Body, Splice, Word, Words};
 use crate::model::program::Relation;
@@ -18,9 +19,17 @@ pub struct Table<'d> {
 }
 
 impl<'d> Table<'d> {
-    /// As a statement must write it.
+    /// As a statement must write it: with the quotes and the schema of its declaration, unless it was renamed since.
     pub fn name(&self) -> String {
-        identifier(&self.schema.name)
+        let words = &self.declaration.words;
+        match &words[..words.locate("(").map_or(0, |open| open.start)] {
+            [.., last] if !self.schema.name.eq_ignore_ascii_case(last.name()) => identifier(&self.schema.name),
+            [.., schema, dot, name] if dot.is(".") && !schema.is(DEFAULT_SCHEMA) => {
+                format!("{}.{}", schema.text, name.text)
+            }
+            [.., name] => name.text.to_owned(),
+            [] => identifier(&self.schema.name),
+        }
     }
 
     /// The columns and constraints in its declaration.
@@ -56,7 +65,7 @@ impl Editable<'_> {
         self.tables().filter(|table| table.database.line == database.line)
     }
 
-    /// The statements that belong to a table alone: its declaration, and those that add its keys and indexes.
+    /// The statements that belong to a table alone: its declaration, and those that add its keys, indexes and comments.
     pub fn statements_of<'d>(&self, table: &Table<'d>) -> Vec<&'d Block<'d>> {
         let is_about_it = |statement: &&Block<'_>| {
             let mut named = self
@@ -69,7 +78,7 @@ impl Editable<'_> {
             .children
             .iter()
             .filter(|statement| statement.line > table.declaration.line);
-        let changes = later.filter(|statement| statement.is("alter") || statement.is("create"));
+        let changes = later.filter(|statement| !statement.is("insert") && !statement.is("table"));
         std::iter::once(table.declaration)
             .chain(changes.filter(is_about_it))
             .collect()

@@ -210,9 +210,12 @@ pub(crate) fn assignments<'w>(words: &'w [Word<'w>]) -> &'w [Word<'w>] {
 
 /// The words behind the `where` of the first select from this table in a line.
 pub fn lookup_condition<'w>(words: &'w [Word<'w>], table: &str) -> Option<&'w [Word<'w>]> {
-    let rest = words.behind(&format!("from {table}"))?;
-    // An alias has up to two words.
-    let clause = rest.locate("where").filter(|clause| clause.start <= 2)?;
+    let mut sources = (0..words.len()).filter_map(|start| words[start..].split_first());
+    let (_, rest) = sources
+        .find(|(word, rest)| word.is("from") && name(rest).is_some_and(|name| name.eq_ignore_ascii_case(table)))?;
+    // Only the table stands before it, with its schema and its alias.
+    let end = if rest.get(1)?.is(".") { 5 } else { 3 };
+    let clause = rest.locate("where").filter(|clause| clause.start <= end)?;
     Some(&rest[clause.end..])
 }
 

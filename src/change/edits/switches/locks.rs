@@ -50,7 +50,10 @@ fn site<'d>(
             SKIP => " for update skip locked",
             _ => " for update",
         };
-        let mut splices = vec![(query.span().end..select.span().end, clause.to_owned())];
+        let mut splices = Vec::new();
+        if choice != current {
+            splices.push((query.span().end..select.span().end, clause.to_owned()));
+        }
         if does(line, &["select"]) {
             splices.extend(held_until(
                 editable,

@@ -2,7 +2,7 @@
 
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::tables::Table;
-use crate::change::edits::reading::words::lookup_condition;
+use crate::change::edits::reading::words::{action, lookup_condition};
 use crate::language::outline::{Block, Splice, Word, Words};
 
 /// Adds the consumer to the key of an inbox that several consumers share.
@@ -31,7 +31,7 @@ fn keyed_by_consumer(editable: &Editable<'_>, table: &Table<'_>) -> Option<Vec<S
     if table.schema.column("consumer").is_none() {
         splices.push(prepended(table.items().first()?, "consumer text, "));
         for service in editable.declared("service") {
-            splices.extend(naming_consumer(service, &table.schema.name)?);
+            splices.extend(naming_consumer(editable, service, table)?);
         }
     }
     Some(splices)
@@ -58,15 +58,15 @@ fn with_wider_key(editable: &Editable<'_>, table: &Table<'_>) -> Option<Vec<Spli
 }
 
 /// Adds the name of a service to its inserts into the inbox and, if it has any, to its look-ups.
-fn naming_consumer(service: &Block<'_>, inbox: &str) -> Option<Vec<Splice>> {
+fn naming_consumer(editable: &Editable<'_>, service: &Block<'_>, inbox: &Table<'_>) -> Option<Vec<Splice>> {
     let (lines, consumer) = (service.descendants(), service.name());
     let mut splices = Vec::new();
-    for columns in lines
-        .iter()
-        .filter_map(|line| line.words.behind(&format!("insert into {inbox} (")))
-    {
-        splices.push(prepended(columns, "consumer, "));
-        splices.push(prepended(columns.behind("values (")?, &format!("'{consumer}', ")));
+    for line in &lines {
+        if editable.steps_at(line).any(|step| step.inserts_into(inbox.relation)) {
+            let (head, values) = action(line).split_at(action(line).locate("values (")?.end);
+            splices.extend(head.inside().map(|columns| prepended(columns, "consumer, ")));
+            splices.push(prepended(values, &format!("'{consumer}', ")));
+        }
     }
     if splices.is_empty() {
         return Some(splices);
@@ -77,7 +77,7 @@ fn naming_consumer(service: &Block<'_>, inbox: &str) -> Option<Vec<Splice>> {
         .iter()
         .filter(|line| line.words.has("select") && !line.words.has("or"))
     {
-        if let Some(condition) = lookup_condition(&line.words, inbox) {
+        if let Some(condition) = lookup_condition(&line.words, &inbox.schema.name) {
             let end = line.words[..line.words.len() - condition.len()].span().end;
             splices.push((end..end, format!(" consumer = '{consumer}' and")));
         }

@@ -61,7 +61,10 @@ fn with_inbox(editable: &Editable<'_>, body: &Body<'_>, key: &str) -> Option<Vec
     let lines = editable.pass_of(body.trigger);
     let database = editable.database_of_work(body).filter(|_| body.database().is_some())?;
     let (inbox, declaration) = inbox_table(editable, body, database);
-    if lines.iter().any(|line| is_about(action(line), &inbox)) {
+    if lines
+        .iter()
+        .any(|line| editable.steps_at(line).any(StepFacts::is_inbox_entry))
+    {
         return None;
     }
     let begin = body.of_kind(StatementKind::Begin).next().map(|(index, _)| index + 1);

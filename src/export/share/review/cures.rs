@@ -45,44 +45,35 @@ impl<'a> Cures<'a> {
     fn named(&self, failure: &Failure, language: Language) -> Option<String> {
         let mut names: Vec<String> = Vec::new();
         for change in self.changes {
-            for instruction in &change.instructions {
-                let name = self.name_against(failure, change, instruction, language);
-                names.extend(name.filter(|name| !names.contains(name)));
+            let instructions = change.instructions.iter();
+            let others = instructions.filter_map(|instruction| name_against(failure, change, instruction, language));
+            for name in self
+                .patterns_against(failure, change, language)
+                .into_iter()
+                .chain(others)
+            {
+                if !names.contains(&name) {
+                    names.push(name);
+                }
             }
         }
         (!names.is_empty()).then(|| names.join(" + "))
     }
 
-    /// `None` if the instruction does nothing against this failure.
-    fn name_against(
-        &self,
-        failure: &Failure,
-        change: &PartChange,
-        instruction: &Instruction,
-        language: Language,
-    ) -> Option<String> {
-        let edit = |name: &str| texts::repair_rule(language, name).to_string();
-        let (is_there, is_repeat) = (
-            change.handler.is_some() && change.handler == failure.handler,
-            failure.is_repeat(),
-        );
-        let has_outbox = (change.instructions.iter()).any(|other| matches!(other, Instruction::Outbox { .. }));
-        match instruction {
-            Instruction::Inbox { .. } if is_repeat && is_there => Some(edit("inbox")),
-            Instruction::Inbox { .. } if is_repeat && self.makes_effect(&change.part, failure) => {
-                Some(texts::review_cure_at(language, &edit("inbox"), &change.part))
+    fn patterns_against(&self, failure: &Failure, change: &PartChange, language: Language) -> Vec<String> {
+        let [inbox, outbox] = ["inbox", "outbox"].map(|name| texts::repair_rule(language, name).to_string());
+        let mut names = Vec::new();
+        if change.gains_inbox && failure.is_repeat() {
+            if begins_in(failure, change) {
+                names.push(inbox);
+            } else if self.makes_effect(&change.part, failure) {
+                names.push(texts::review_cure_at(language, &inbox, &change.part));
             }
-            Instruction::IdempotencyKey { party, .. } if is_repeat && failure.effect.as_ref() == Some(party) => {
-                Some(edit("idempotency-key"))
-            }
-            Instruction::Outbox { .. } if is_there => Some(edit("outbox")),
-            Instruction::DeadLetterQueues { .. } if !is_repeat => Some(edit("dead-letter")),
-            Instruction::OneTransaction | Instruction::Transaction { .. } if is_there && !is_repeat && !has_outbox => {
-                Some(edit("one-transaction"))
-            }
-            Instruction::Move { .. } if is_there => Some(texts::review_cure_order(language).to_owned()),
-            _ => None,
         }
+        if change.gains_outbox && begins_in(failure, change) {
+            names.push(outbox);
+        }
+        names
     }
 
     /// True if no promise of the changed design forbids the failure.
@@ -107,4 +98,32 @@ impl<'a> Cures<'a> {
         self.effect(failure)
             .is_some_and(|effect| services.any(|service| program.is_made_by(effect, service)))
     }
+}
+
+fn begins_in(failure: &Failure, change: &PartChange) -> bool {
+    change.handler.is_some() && change.handler == failure.handler
+}
+
+/// `None` if the instruction does nothing against this failure.
+fn name_against(
+    failure: &Failure,
+    change: &PartChange,
+    instruction: &Instruction,
+    language: Language,
+) -> Option<String> {
+    let (is_there, is_repeat) = (begins_in(failure, change), failure.is_repeat());
+    let edit = match instruction {
+        Instruction::IdempotencyKey { party, .. } if is_repeat && failure.effect.as_ref() == Some(party) => {
+            "idempotency-key"
+        }
+        Instruction::DeadLetterQueues { .. } if !is_repeat => "dead-letter",
+        Instruction::OneTransaction | Instruction::Transaction { .. }
+            if is_there && !is_repeat && !change.gains_outbox =>
+        {
+            "one-transaction"
+        }
+        Instruction::Move { .. } if is_there => return Some(texts::review_cure_order(language).to_owned()),
+        _ => return None,
+    };
+    Some(texts::repair_rule(language, edit).to_string())
 }

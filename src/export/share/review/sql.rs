@@ -92,12 +92,12 @@ delete from {name} where received_at < now() - interval '30 days';
     )
 }
 
-/// A name of the text as PostgreSQL reads it. One that has quotes keeps them.
+/// A name of the text as PostgreSQL reads it. One that has quotes or a schema stays as it is.
 fn identifier(written: &str) -> String {
     let is_plain = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
     let lower = written.to_ascii_lowercase();
     let is_reserved = RESERVED.split_whitespace().any(|word| word == lower);
-    match written.starts_with('"') || written.chars().all(is_plain) && !is_reserved {
+    match written.contains(['"', '.']) || written.chars().all(is_plain) && !is_reserved {
         true => written.to_owned(),
         false => format!("\"{}\"", lower.replace('"', "\"\"")),
     }

@@ -64,11 +64,8 @@ fn sentence(instruction: &Instruction, is_in_handler: bool, language: Language) 
         Instruction::OneTransaction => texts::review_one_transaction(language).to_owned(),
         Instruction::Transaction { first, last } if first == last => texts::review_own_transaction(language, first),
         Instruction::Transaction { first, last } => texts::review_transaction(language, first, last),
-        Instruction::Inbox { consumer, id } => match consumer {
-            Some(consumer) if id.ends_with(".id") => texts::review_step_inbox_id(language, consumer),
-            Some(consumer) => texts::review_step_inbox(language, consumer, id),
-            None => texts::review_step_inbox_alone(language, id),
-        },
+        Instruction::Inbox { consumer, id } if id.ends_with(".id") => texts::review_step_inbox_id(language, consumer),
+        Instruction::Inbox { consumer, id } => texts::review_step_inbox(language, consumer, id),
         Instruction::Outbox { target, is_call } => texts::review_step_outbox(language, request(is_call), target),
         Instruction::DirectSend {
             target,

@@ -3,7 +3,6 @@
 use super::block::BlockFacts;
 use super::step::StepFacts;
 use super::variables::Derived;
-use crate::base::value::{Name, Value};
 use crate::model::expression::{ErrorClass, Expr};
 use crate::model::program::{Instruction, Relation, TriggerKind};
 use crate::model::sql::Statement;
@@ -46,29 +45,9 @@ impl<'p> BlockFacts<'p> {
 }
 
 impl<'p> StepFacts<'p> {
-    /// The values of the program by which an entry in an inbox knows its message: `m.id`.
+    /// The values of the program by which an entry in an inbox knows its message: `m.id`. They are those of its unique key; in an inbox
+    /// without one, any value can be looked up.
     pub fn stored_ids(&self) -> Vec<&'p Expr> {
-        let mut ids = Vec::new();
-        for value in self.key_of_entry() {
-            value.visit(&mut |part| {
-                if let Expr::Parameter(_) = part {
-                    ids.extend(self.parameter(part));
-                }
-            });
-        }
-        ids
-    }
-
-    /// The text that keeps its entries apart from those of other consumers.
-    pub fn stored_consumer(&self) -> Option<&'p Name> {
-        self.key_of_entry().into_iter().find_map(|value| match value {
-            Expr::Literal(Value::Text(consumer)) => Some(consumer),
-            _ => None,
-        })
-    }
-
-    /// The inserted values that are part of a unique key. In an inbox without such a key, any of them can be looked up.
-    fn key_of_entry(&self) -> Vec<&'p Expr> {
         let schema = self.inbox.and_then(|inbox| self.program.table_schema(inbox));
         let (Some(schema), Some(Statement::Insert(insert))) = (schema, self.statement().map(Statement::main)) else {
             return Vec::new();
@@ -76,12 +55,14 @@ impl<'p> StepFacts<'p> {
         let keys = schema.uniques.iter().filter(|key| schema.is_chosen(key));
         let key_columns = Vec::from_iter(keys.flat_map(|key| &key.columns));
 
-        let mut values = Vec::new();
+        let mut ids = Vec::new();
         for (column, value) in insert.columns.iter().zip(insert.rows.first().into_iter().flatten()) {
             if key_columns.is_empty() || key_columns.contains(&column) {
-                values.push(value);
+                value.visit(&mut |part| ids.extend(self.parameter(part)));
             }
         }
-        values
+        // A cast and its operand give the same value.
+        ids.dedup();
+        ids
     }
 }
