@@ -150,10 +150,10 @@ pub(super) fn detail(program: &Program, relation: Relation, row: &Row, label: &s
         return String::new();
     };
     let cell = |column: usize| Some((schema.columns.get(column)?, row.values().get(column)?));
+    // A result is shown like a status, without the name of its column.
     let is_status = |column: &Column| {
-        schema
-            .column(&column.name)
-            .is_some_and(|number| program.is_status(relation, number))
+        let number = schema.column(&column.name);
+        &*column.name == "result" || number.is_some_and(|number| program.is_status(relation, number))
     };
     if let Some((column, value)) = updated_column(program, relation).and_then(|column| cell(usize::from(column))) {
         return state(column, is_status(column), value, label, language);
