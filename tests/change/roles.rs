@@ -25,10 +25,7 @@ fn roles(text: &str) -> Vec<String> {
         let held = roles.into_iter().filter(|(_, holds)| *holds);
         found.extend(held.map(|(role, _)| format!("{role} {}", program.relation_name(table))));
     }
-    let relays = (0..)
-        .zip(&program.services)
-        .filter(|(number, _)| design.is_relay(*number));
-    found.extend(relays.map(|(_, service)| format!("relay {}", service.name)));
+    found.extend(design.relays().map(|service| format!("relay {service}")));
     found
 }
 

@@ -27,6 +27,7 @@ pub(crate) use step::{StepFacts, WriteKind, operands};
 
 use super::routes::TriggerBlock;
 use super::{Relation, Scenario, TriggerKind};
+use crate::base::value::Name;
 
 pub struct Design<'p> {
     pub scenario: &'p Scenario,
@@ -76,10 +77,13 @@ impl<'p> Design<'p> {
         (is_filled && !writes_business_data && !self.is_counted(table)).then_some(table)
     }
 
-    /// True for a service that is nothing but the relay of an outbox.
-    pub fn is_relay(&self, service: u16) -> bool {
-        let blocks = Vec::from_iter(self.blocks_of(service));
-        !blocks.is_empty() && blocks.iter().all(|block| self.outbox_of(block).is_some())
+    /// The services that are nothing but the relay of an outbox.
+    pub fn relays(&self) -> impl Iterator<Item = Name> {
+        let services = (0..).zip(&self.scenario.program.services);
+        let relays = services.filter(|(service, _)| {
+            self.is_worker(*service) && self.blocks_of(*service).all(|block| self.outbox_of(block).is_some())
+        });
+        relays.map(|(_, service)| service.name.clone())
     }
 
     pub fn is_worker(&self, service: u16) -> bool {

@@ -52,6 +52,8 @@ pub(crate) struct Proposal {
     pub setting: Option<ChangedSetting>,
     /// It is the textbook form, and is tried before all other texts.
     pub is_textbook_form: bool,
+    /// The relays of the original, once an edit has stored a request. A relay that takes it changes with the service that makes it.
+    pub relays: Vec<Name>,
 }
 
 /// A valid proposal whose faults strike.
@@ -99,6 +101,10 @@ impl Proposal {
             edits,
             earlier_texts: [&*self.earlier_texts, &[self.text.as_str().into()]].concat(),
             text,
+            relays: match EDITS[edit].has_trait(EditTrait::AddsRelay) {
+                true => Design::of(&original.run.scenario).relays().collect(),
+                false => self.relays.clone(),
+            },
             setting: None,
             is_textbook_form: false,
         }
@@ -163,6 +169,7 @@ impl Candidate {
             edits: Vec::new(),
             earlier_texts: Vec::new(),
             size: 0,
+            relays: Vec::new(),
             setting: None,
             is_textbook_form: false,
         };

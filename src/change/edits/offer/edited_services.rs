@@ -1,6 +1,5 @@
 //! The services or outside parties that each edit of an offer changes. Among several, "the consumer" would leave the reader to guess.
 
-use super::service_cure::relay_names;
 use crate::base::texts::{self, Language};
 use crate::change::edits::design::candidate::Proposal;
 use crate::change::edits::table::EditTrait;
@@ -21,7 +20,11 @@ impl EditedServices {
             .map(|text| &**text)
             .chain([&*proposal.text]);
         let texts = Vec::from_iter(texts);
-        let names_services = declarations(texts[0], "service").len() >= SERVICES_MIN;
+        let services = declarations(texts[0], "service");
+        let names_services = services.len() >= SERVICES_MIN;
+        // An earlier edit may have added it.
+        let is_relay =
+            |name: &str| proposal.relays.contains(&name.into()) || services.iter().all(|(known, _)| *known != name);
 
         let mut pairs = Vec::new();
         for (index, edit) in proposal.rows().enumerate() {
@@ -32,11 +35,7 @@ impl EditedServices {
             };
             let (before, after) = (declarations(texts[index], kind), declarations(texts[index + 1], kind));
             let changed = before.iter().filter(|service| !after.contains(service));
-            let relays = match edit.has_trait(EditTrait::AddsRelay) {
-                true => relay_names(texts[index + 1]),
-                false => Vec::new(),
-            };
-            for (name, _) in changed.filter(|(name, _)| relays.iter().all(|relay| **relay != **name)) {
+            for (name, _) in changed.filter(|(name, _)| !edit.has_trait(EditTrait::AddsRelay) || !is_relay(name)) {
                 let pair = (edit.name, (*name).to_owned());
                 if !pairs.contains(&pair) {
                     pairs.push(pair);

@@ -6,12 +6,9 @@ use crate::base::value::Name;
 use crate::change::edits::design::candidate::Proposal;
 use crate::change::edits::design::swept::Swept;
 use crate::change::edits::reading::words::mentions;
-use crate::change::edits::table::EditTrait;
 use crate::judge::describe::is_mailer;
 use crate::judge::verdict::{BrokenHow, Verdict};
 use crate::language::outline::{Block, Outline};
-use crate::language::parse_if_valid;
-use crate::model::program::design::Design;
 use crate::model::program::{FindingKind, Program, Relation, Service};
 use crate::search::WayToFail;
 
@@ -25,9 +22,8 @@ pub(crate) fn edited_service(proposal: &Proposal) -> Option<Name> {
         Outline::new(&proposal.text),
     );
     let (mut services, parties) = (changed(&before, &after, "service"), changed(&before, &after, "outside"));
-    if services.len() > 1 && proposal.has_trait(EditTrait::AddsRelay) {
-        let relays = relay_names(&proposal.text);
-        services.retain(|name| relays.iter().all(|relay| **relay != **name));
+    if services.len() > 1 {
+        services.retain(|name| !proposal.relays.contains(&Name::from(*name)));
     }
     if services.len() > 1 || services.is_empty() && parties.is_empty() {
         return None;
@@ -40,17 +36,6 @@ pub(crate) fn edited_service(proposal: &Proposal) -> Option<Name> {
         services.iter().all(|name| *name == service.name()) && parties.iter().all(|party| calls(service, party))
     });
     Some(fitting.next()?.name().into())
-}
-
-/// The services that only relay an outbox. A relay that takes a further request changes with the service that makes it.
-pub(super) fn relay_names(text: &str) -> Vec<Name> {
-    let Some(scenario) = parse_if_valid(text) else {
-        return Vec::new();
-    };
-    let design = Design::of(&scenario);
-    let services = (0..).zip(&scenario.program.services);
-    let relays = services.filter(|(number, _)| design.is_relay(*number));
-    relays.map(|(_, service)| service.name.clone()).collect()
 }
 
 /// True if it makes several edits, and no one service has them all.

@@ -100,6 +100,7 @@ impl Exploration {
                 earlier_texts: Vec::new(),
                 size: SETTING_SIZE + rank,
                 setting: Some(setting),
+                relays: Vec::new(),
                 is_textbook_form: false,
             }));
             proposals.reverse();
