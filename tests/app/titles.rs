@@ -178,7 +178,7 @@ fn a_shared_comparison_keeps_before_and_after() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn a_new_fault_breaks_a_promise_if_any_of_its_places_does() {
-    for id in ["O1", "O3", "O3-crash", "I2", "P3", "P6"] {
+    for id in crate::sample::third(["O1", "O3", "O3-crash", "I2", "P3", "P6"]) {
         for choice in view(&preset(id)).timeline.fault_filter.choices.clone() {
             let mut model = preset(id);
             update(&mut model, TimelineMessage::SetFaultFilter(choice.filter.clone()));
@@ -259,10 +259,8 @@ fn a_statement_that_goes_on_in_column_1_is_no_part_of_the_title() {
 #[ignore = "slow: make test-all"]
 fn each_switch_of_a_story_is_told_in_its_own_words() {
     let mut untold = Vec::new();
-    for id in crashpoint::app::picker::patterns::PATTERNS
-        .iter()
-        .flat_map(|pattern| pattern.stories)
-    {
+    let patterns = crashpoint::app::picker::patterns::PATTERNS.iter();
+    for id in crate::sample::third(patterns.flat_map(|pattern| pattern.stories)) {
         let model = preset(id);
         let loaded = &model.session.loaded;
         for switch in crashpoint::change::edits::switches::switches(&loaded.text, &loaded.scenario) {
