@@ -167,7 +167,9 @@ impl Exploration {
         let editable = Editable::new(&proposal.text, &scenario);
         for (index, edit) in EDITS.iter().enumerate() {
             let has_room = proposal.names().len() < limits::REPAIR_EDITS || proposal.edits.contains(&index);
-            let cures = proposal.edits.is_empty() || edit.cures.iter().any(|kind| kinds.contains(kind));
+            // A new relay that is no known cure could only hide the failure by its delay.
+            let may_surprise = proposal.edits.is_empty() && !edit.has_trait(EditTrait::AddsRelay);
+            let cures = may_surprise || edit.cures.iter().any(|kind| kinds.contains(kind));
             if !has_room || proposal.edits.len() >= EDITS_MAX || !cures || !fits(edit, design) {
                 continue;
             }
