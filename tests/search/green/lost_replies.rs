@@ -46,5 +46,8 @@ fn the_offer_is_a_key_and_ends_the_doubt() {
 fn a_mail_gets_its_key_only_with_a_condition() {
     let (_, printed) = command(&["repair"], &retrying("on timeout").replace("bank", "mail"));
     assert!(printed.contains("gets no reply"), "{printed}");
-    assert!(printed.contains("Repair: idempotency key, if mail takes a key"), "{printed}");
+    assert!(
+        printed.contains("Repair: idempotency key, if mail takes a key"),
+        "{printed}"
+    );
 }
