@@ -153,7 +153,7 @@ impl DesignCheck {
         let mut doubting = Doubting::new(text);
         doubting.is_cut = check.sweep.comparison.is_none();
         check.subject.seeks_breach = true;
-        check.client_rules = database_rules(text, &scenario);
+        check.client_rules = database_rules(text, scenario);
         check.doubting = Some(doubting);
         check.variants.extend(ClientRule::of(scenario).map(Variant::Client));
         check.variants.push_back(Variant::Doubts);

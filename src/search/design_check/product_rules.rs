@@ -30,13 +30,13 @@ pub(super) static MYSQL_RULES: [ProductRule; 2] = [
     ProductRule {
         name: "mysql-duplicate-key",
         needs_prefetch: false,
-        line: |source| mysql_line(source.outline.text, &source.scenario, "mysql-duplicate-key"),
+        line: |source| mysql_line(source.outline.text, source.scenario, "mysql-duplicate-key"),
         change: |program, text| set_mysql_rule(program, text, MySqlRule::DuplicateKey),
     },
     ProductRule {
         name: "mysql-repeatable-read",
         needs_prefetch: false,
-        line: |source| mysql_line(source.outline.text, &source.scenario, "mysql-repeatable-read"),
+        line: |source| mysql_line(source.outline.text, source.scenario, "mysql-repeatable-read"),
         change: |program, text| set_mysql_rule(program, text, MySqlRule::RepeatableRead),
     },
 ];
