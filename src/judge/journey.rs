@@ -27,7 +27,7 @@ use crate::judge::describe::LeaseWord;
 use crate::judge::describe::Mailers;
 use crate::judge::verdict::item_key::item_key;
 use crate::judge::verdict::{self, Subject, UuidNames};
-use crate::model::program::design::Design;
+use crate::model::program::design::only_written_tables;
 use crate::model::program::{InstanceId, Program, Promise, Relation, Request, Scenario};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -130,7 +130,7 @@ impl Journeys {
             // Without a promise, every table can be the one that matters.
             write_only: match scenario.promises.is_empty() {
                 true => Vec::new(),
-                false => Design::of(scenario).only_written_tables(),
+                false => only_written_tables(scenario),
             },
             ..Journeys::with_promises(&scenario.promises, trace)
         }

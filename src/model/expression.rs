@@ -100,6 +100,14 @@ impl Expr {
         }
     }
 
+    /// The text of a literal, such as `'paid'`.
+    pub(crate) fn written_text(&self) -> Option<&Name> {
+        match self.written_operand() {
+            Expr::Literal(Value::Text(text)) => Some(text),
+            _ => None,
+        }
+    }
+
     /// The function that it calls, with the arguments as a slice for patterns.
     pub(crate) fn as_call(&self) -> Option<(Function, &[Expr])> {
         match self {

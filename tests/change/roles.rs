@@ -4,7 +4,7 @@ use super::offers::offers;
 use crate::support::read;
 use crate::texts::{command, fixture, preset, replaced};
 use crashpoint::change::edits::OfferKind;
-use crashpoint::model::program::design::Design;
+use crashpoint::model::program::design::{Design, only_written_tables};
 
 fn input(name: &str) -> String {
     fixture(&format!("../reading/{name}"))
@@ -16,7 +16,7 @@ fn roles(text: &str) -> Vec<String> {
     let (design, program) = (Design::of(&scenario), &scenario.program);
     let mut found = Vec::new();
     for table in program.relations() {
-        let is_only_written = design.only_written_tables().contains(&table);
+        let is_only_written = only_written_tables(design.scenario).contains(&table);
         let roles = [
             ("inbox", design.is_inbox(table)),
             ("outbox", design.is_outbox(table)),

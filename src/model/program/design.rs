@@ -24,6 +24,7 @@ mod variables;
 
 pub(crate) use block::BlockFacts;
 pub(crate) use step::{StepFacts, WriteKind, operands};
+pub use usage::only_written_tables;
 
 use super::routes::TriggerBlock;
 use super::{Relation, Scenario, TriggerKind};
@@ -95,11 +96,6 @@ impl<'p> Design<'p> {
     pub(crate) fn is_handed_on(&self, table: Relation) -> bool {
         let mut takers = self.blocks.iter().filter(|block| block.takes_over(table));
         takers.any(|block| !block.receives() && !block.is_handler())
-    }
-
-    /// The tables that no promise names, and whose rows decide nothing in any service.
-    pub fn only_written_tables(&self) -> Vec<Relation> {
-        usage::only_written_tables(self.scenario)
     }
 
     /// True if it has more loops that write within one transaction than an earlier design.

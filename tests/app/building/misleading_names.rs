@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 const NAMES: &str =
     "mail phone outbox inbox relay attempts status movies sms retries mailer printer caches news version shipped";
 
-/// What no menu renames, wherever a text has it: a broker with one queue, and columns.
+/// Old and new names of a broker and of columns. The menus cannot rename these, so the test replaces them in the text.
 const WORDS: [(&str, &str); 5] = [
     ("bus", "mail_relay"),
     ("status", "phase"),

@@ -2,7 +2,7 @@
 
 use super::editable::Editable;
 use super::relay::{Relay, Route};
-use super::tables::Table;
+use super::tables::DeclaredTable;
 use super::words::{action, is_inline};
 use crate::language::outline::{Block, Word, Words};
 
@@ -13,7 +13,7 @@ pub const POSITION: &str = "position serial primary key";
 
 pub struct Outbox<'d> {
     editable: &'d Editable<'d>,
-    pub table: Table<'d>,
+    pub table: DeclaredTable<'d>,
     /// Never empty.
     pub relays: Vec<Relay<'d>>,
     /// Never empty. Each has a line of its own.

@@ -1,7 +1,7 @@
 //! The lines of a relay, and the requests that it makes for a row.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::tables::Table;
+use crate::change::edits::reading::tables::DeclaredTable;
 use crate::change::edits::reading::words::{action, does, table, variable, whole_action};
 use crate::language::outline::{Block, Word, WordKind, Words};
 use crate::model::program::design::BlockFacts;
@@ -9,7 +9,7 @@ use crate::model::program::design::BlockFacts;
 pub struct Relay<'d> {
     pub service: &'d Block<'d>,
     pub trigger: &'d Block<'d>,
-    pub table: Table<'d>,
+    pub table: DeclaredTable<'d>,
     /// The statement or the `follow` that gives the rows.
     pub source: &'d Block<'d>,
     /// The variable of one row.

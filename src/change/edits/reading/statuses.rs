@@ -2,7 +2,6 @@
 
 use super::editable::Editable;
 use crate::base::value::{Name, Value};
-use crate::model::expression::Expr;
 use crate::model::program::Relation;
 use crate::model::program::design::StepFacts;
 
@@ -32,7 +31,7 @@ pub fn written_statuses<'e>(editable: &'e Editable<'_>, place: (Relation, u16)) 
 
 pub fn set_by<'p>(step: &StepFacts<'p>, place: (Relation, u16)) -> impl Iterator<Item = &'p Name> + use<'p> {
     let assignments = step.assignments().into_iter();
-    assignments.filter_map(move |(table, column, value)| text_of(value).filter(|_| (table, column) == place))
+    assignments.filter_map(move |(table, column, value)| value.written_text().filter(|_| (table, column) == place))
 }
 
 /// Those of the run, and then the other written ones.
@@ -43,13 +42,6 @@ pub fn known_statuses<'e>(editable: &'e Editable<'_>, place: (Relation, u16)) ->
         known.extend(Some(status).filter(|status| !known.contains(status)));
     }
     known
-}
-
-pub fn text_of(value: &Expr) -> Option<&Name> {
-    match value.written_operand() {
-        Expr::Literal(Value::Text(text)) => Some(text),
-        _ => None,
-    }
 }
 
 pub fn column_name<'e>(editable: &'e Editable<'_>, (table, column): (Relation, u16)) -> Option<&'e Name> {

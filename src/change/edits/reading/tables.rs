@@ -10,7 +10,7 @@ use crate::model::program::Relation;
 use crate::model::sql::TableSchema;
 
 #[derive(Clone, Copy)]
-pub struct Table<'d> {
+pub struct DeclaredTable<'d> {
     pub relation: Relation,
     pub schema: &'d TableSchema,
     pub database: &'d Block<'d>,
@@ -18,7 +18,7 @@ pub struct Table<'d> {
     pub declaration: &'d Block<'d>,
 }
 
-impl<'d> Table<'d> {
+impl<'d> DeclaredTable<'d> {
     /// As a statement must write it: with the quotes and the schema of its declaration, unless it was renamed since.
     pub fn name(&self) -> String {
         let words = &self.declaration.words;
@@ -40,13 +40,13 @@ impl<'d> Table<'d> {
 
 impl Editable<'_> {
     /// `None` for a queue or an outside party.
-    pub fn table(&self, relation: Relation) -> Option<Table<'_>> {
+    pub fn table(&self, relation: Relation) -> Option<DeclaredTable<'_>> {
         let schema = self.scenario.program.table_schema(relation)?;
         let first_line = schema.columns.iter().map(|column| column.line).min()?;
         let [database, declaration, ..] = self.path_to(first_line)[..] else {
             return None;
         };
-        Some(Table {
+        Some(DeclaredTable {
             relation,
             schema,
             database,
@@ -54,19 +54,19 @@ impl Editable<'_> {
         })
     }
 
-    pub fn tables(&self) -> impl Iterator<Item = Table<'_>> {
+    pub fn tables(&self) -> impl Iterator<Item = DeclaredTable<'_>> {
         self.scenario
             .program
             .relations()
             .filter_map(|relation| self.table(relation))
     }
 
-    pub fn tables_in(&self, database: &Block<'_>) -> impl Iterator<Item = Table<'_>> {
+    pub fn tables_in(&self, database: &Block<'_>) -> impl Iterator<Item = DeclaredTable<'_>> {
         self.tables().filter(|table| table.database.line == database.line)
     }
 
     /// The statements that belong to a table alone: its declaration, and those that add its keys, indexes and comments.
-    pub fn statements_of<'d>(&self, table: &Table<'d>) -> Vec<&'d Block<'d>> {
+    pub fn statements_of<'d>(&self, table: &DeclaredTable<'d>) -> Vec<&'d Block<'d>> {
         let is_about_it = |statement: &&Block<'_>| {
             let mut named = self
                 .tables_in(table.database)
@@ -85,14 +85,14 @@ impl Editable<'_> {
     }
 
     /// The table that a line writes to, or else the first one that it reads.
-    pub fn table_at(&self, line: &Block<'_>) -> Option<Table<'_>> {
+    pub fn table_at(&self, line: &Block<'_>) -> Option<DeclaredTable<'_>> {
         let step = self.steps_at(line).next()?;
         self.table(*step.targets().first().or(step.sources().first())?)
     }
 
     /// Returns an unused table name. For a service with several databases, it must be unused in every database.
     pub fn free_table(&self, body: &Body<'_>, database: &Block<'_>, name: &str) -> String {
-        let is_seen = |table: &Table<'_>| table.database.line == database.line || body.database().is_none();
+        let is_seen = |table: &DeclaredTable<'_>| table.database.line == database.line || body.database().is_none();
         free(name, |name| {
             let mut known = self.tables().filter(is_seen);
             known.any(|table| table.schema.name.eq_ignore_ascii_case(name))
@@ -112,7 +112,7 @@ impl Editable<'_> {
     }
 
     /// Adds a column to a table, before its constraints. Returns its name, which may get a number.
-    pub fn with_column(&self, table: Table<'_>, name: &str, kind: &str) -> Option<(String, Splice)> {
+    pub fn with_column(&self, table: DeclaredTable<'_>, name: &str, kind: &str) -> Option<(String, Splice)> {
         const CONSTRAINTS: [&str; 5] = ["primary", "unique", "constraint", "check", "foreign"];
         let name = free(name, |name| table.schema.column(name).is_some());
         let mut items = table.items().into_iter();

@@ -156,7 +156,7 @@ impl Exploration {
         }
     }
 
-    /// Adds the proposals of the edits that cure these kinds of failure. On the original, edits for all kinds are tried.
+    /// Adds the proposals of the edits that cure these kinds of failure. On the original, it adds all edits without a new relay, too.
     pub fn extend(&mut self, original: &Swept, design: &Swept, kinds: &[FindingKind]) {
         if self.is_full() || design.is_no_known_cure(original) {
             return;

@@ -2,7 +2,7 @@
 
 use crate::change::edits::reading::consumer::MessageScope;
 use crate::change::edits::reading::editable::{Editable, on_database};
-use crate::change::edits::reading::tables::Table;
+use crate::change::edits::reading::tables::DeclaredTable;
 use crate::change::edits::reading::words::{
     action, does, exits, is_about, is_inline, lines_of, located, statements, variable, whole_action,
 };
@@ -17,7 +17,7 @@ use crate::model::program::design::StepFacts;
 pub struct Guard<'d> {
     editable: &'d Editable<'d>,
     place: MessageScope<'d>,
-    pub table: Table<'d>,
+    pub table: DeclaredTable<'d>,
     insert: &'d Block<'d>,
 }
 

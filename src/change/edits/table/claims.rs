@@ -3,7 +3,7 @@
 use super::recovery::{MINUTE, is_released_at_start, later_end};
 use crate::base::value::Millis;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::tables::Table;
+use crate::change::edits::reading::tables::DeclaredTable;
 use crate::change::edits::reading::words::{action, assignments, mentions, resolved};
 use crate::language::outline::{Block, Splice, Word, WordKind, Words};
 use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
@@ -44,8 +44,8 @@ fn is_claim(worker: &BlockFacts<'_>, step: &StepFacts<'_>) -> bool {
         return false;
     };
     let later = worker.behind(step).iter().filter(|other| other.is_usual);
-    let mut from_work = later.skip_while(|other| !other.is_work() || other.changed_tables().contains(&table));
-    step.is_usual && from_work.any(|other| other.changed_tables().contains(&table))
+    let mut from_work = later.skip_while(|other| !other.is_work() || other.changes_rows_of(table));
+    step.is_usual && from_work.any(|other| other.changes_rows_of(table))
 }
 
 /// An update that takes a row out of the state which its pass looks for.
@@ -53,7 +53,7 @@ struct Claim<'e> {
     editable: &'e Editable<'e>,
     service: &'e Block<'e>,
     line: &'e Block<'e>,
-    table: Table<'e>,
+    table: DeclaredTable<'e>,
     /// The conditions of the pass, up to that of the claim.
     conditions: Vec<&'e [Word<'e>]>,
     /// The later updates and deletions of the table.

@@ -1,7 +1,7 @@
 //! The edit that gives each consumer its own entries in a shared inbox.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::tables::Table;
+use crate::change::edits::reading::tables::DeclaredTable;
 use crate::change::edits::reading::words::{action, lookup_condition};
 use crate::language::outline::{Block, Splice, Word, Words};
 
@@ -11,8 +11,8 @@ pub fn key_by_consumer(editable: &Editable<'_>) -> Vec<String> {
     editable.texts(shared.filter_map(|table| keyed_by_consumer(editable, &table)))
 }
 
-/// True if several lines insert into a table, in different blocks that are no inputs.
-fn is_shared(editable: &Editable<'_>, table: &Table<'_>) -> bool {
+/// True if several blocks insert into a table. Inputs do not count.
+fn is_shared(editable: &Editable<'_>, table: &DeclaredTable<'_>) -> bool {
     let blocks = editable.passes().filter(|block| !block.is_input());
     let mut inserts = blocks
         .flat_map(|block| &block.steps)
@@ -26,7 +26,7 @@ fn is_shared(editable: &Editable<'_>, table: &Table<'_>) -> bool {
     inserts.any(|step| !(first.line..=first.last_line).contains(&step.line))
 }
 
-fn keyed_by_consumer(editable: &Editable<'_>, table: &Table<'_>) -> Option<Vec<Splice>> {
+fn keyed_by_consumer(editable: &Editable<'_>, table: &DeclaredTable<'_>) -> Option<Vec<Splice>> {
     let mut splices = with_wider_key(editable, table)?;
     if table.schema.column("consumer").is_none() {
         splices.push(prepended(table.items().first()?, "consumer text, "));
@@ -38,7 +38,7 @@ fn keyed_by_consumer(editable: &Editable<'_>, table: &Table<'_>) -> Option<Vec<S
 }
 
 /// Adds `consumer` to the list of a key's columns. A primary key that stands behind its column is replaced by such a list.
-fn with_wider_key(editable: &Editable<'_>, table: &Table<'_>) -> Option<Vec<Splice>> {
+fn with_wider_key(editable: &Editable<'_>, table: &DeclaredTable<'_>) -> Option<Vec<Splice>> {
     for statement in editable.statements_of(table) {
         if let Some(key) = statement
             .words
@@ -58,7 +58,7 @@ fn with_wider_key(editable: &Editable<'_>, table: &Table<'_>) -> Option<Vec<Spli
 }
 
 /// Adds the name of a service to its inserts into the inbox and, if it has any, to its look-ups.
-fn naming_consumer(editable: &Editable<'_>, service: &Block<'_>, inbox: &Table<'_>) -> Option<Vec<Splice>> {
+fn naming_consumer(editable: &Editable<'_>, service: &Block<'_>, inbox: &DeclaredTable<'_>) -> Option<Vec<Splice>> {
     let (lines, consumer) = (service.descendants(), service.name());
     let mut splices = Vec::new();
     for line in &lines {

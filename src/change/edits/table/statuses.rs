@@ -3,7 +3,7 @@
 use crate::base::value::Name;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::outbox::outboxes;
-use crate::change::edits::reading::statuses::{column_name, histories, known_statuses, quoted, text_of};
+use crate::change::edits::reading::statuses::{column_name, histories, known_statuses, quoted};
 use crate::change::edits::reading::words::{action, assignments};
 use crate::language::outline::{Block, Splice, Words};
 use crate::model::program::Relation;
@@ -65,7 +65,7 @@ fn status_updates<'s, 'p>(editable: &'s Editable<'p>) -> Vec<StatusUpdate<'s, 'p
     let steps = blocks.flat_map(|block| block.steps.iter().map(move |step| (block, step)));
     for (block, step) in steps.filter(|(_, step)| step.is_usual) {
         for (table, column, value) in step.assignments() {
-            let status = text_of(value);
+            let status = value.written_text();
             if status.is_some() || step.parameter(value).is_some() && editable.scenario.program.is_status(table, column)
             {
                 updates.push(StatusUpdate {

@@ -1,7 +1,7 @@
 //! The edit that lets the database refuse the second row where a service looks for a row and then inserts it (check-then-act).
 
 use crate::change::edits::reading::editable::{Editable, on_database};
-use crate::change::edits::reading::tables::Table;
+use crate::change::edits::reading::tables::DeclaredTable;
 use crate::change::edits::reading::words::lookup_condition;
 use crate::change::edits::writing::inbox_lines::on_duplicate;
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
@@ -22,7 +22,7 @@ struct CheckedInsert<'e> {
     editable: &'e Editable<'e>,
     body: &'e Body<'e>,
     line: &'e Block<'e>,
-    table: Table<'e>,
+    table: DeclaredTable<'e>,
     /// The `where` clause of the select that checks for the row. Empty without such a select.
     condition: &'e [Word<'e>],
     key: Vec<Word<'e>>,

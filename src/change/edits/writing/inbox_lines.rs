@@ -1,7 +1,7 @@
 //! The lines that store the id of a message, and end the pass for a known one.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::tables::Table;
+use crate::change::edits::reading::tables::DeclaredTable;
 use crate::change::edits::reading::words::{action, does, lookup_condition, name};
 use crate::language::outline::{Block, Body, Splice, WordKind};
 use crate::model::expression::SqlType;
@@ -9,7 +9,7 @@ use crate::model::expression::SqlType;
 pub const INBOX_COLUMNS: &str = "(consumer text, message_id text, unique (consumer, message_id))";
 
 /// True for a table that has just [`INBOX_COLUMNS`], however they are spelt. It can take the insert of a further consumer.
-pub fn has_inbox_columns(table: &Table<'_>) -> bool {
+pub fn has_inbox_columns(table: &DeclaredTable<'_>) -> bool {
     let schema = table.schema;
     let has_key = matches!(&schema.uniques[..], [key] if key.columns.len() == 2);
     let is_text = |name| {

@@ -1,7 +1,7 @@
 //! Takes statements out of a text, and with them a table that nothing else uses.
 
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::tables::Table;
+use crate::change::edits::reading::tables::DeclaredTable;
 use crate::change::edits::reading::words::mentions;
 use crate::language::outline::{Block, Splice, Words};
 use std::ops::Range;
@@ -58,7 +58,7 @@ impl<'d> Removal<'d> {
     }
 
     /// Removes a table if the remaining text does not use it, with the `waiting in` lines and the sentences that speak of it.
-    pub fn cut_table(&mut self, table: Table<'_>) {
+    pub fn cut_table(&mut self, table: DeclaredTable<'_>) {
         let (editable, database, name) = (self.editable, table.database, &*table.schema.name);
         let word = name.to_lowercase();
         let speaks_of_it = |sentence: &&Block<'_>| editable.code(&sentence.words).to_lowercase().contains(&word);

@@ -20,7 +20,7 @@ pub(super) fn work_list(design: &Design<'_>, table: Relation) -> Option<WorkList
     let is_withdrawn = design.blocks.iter().any(|block| deletes_on_request(block, table));
     for block in design.blocks.iter().filter(|block| block.takes_over(table)) {
         let passes_on = block.steps.iter().any(StepFacts::sends) || block.targets().any(|target| target != table);
-        let marks = block.steps.iter().any(|step| step.changed_tables().contains(&table));
+        let marks = block.steps.iter().any(|step| step.changes_rows_of(table));
         if passes_on && (marks || !is_withdrawn) {
             return Some(WorkList::Relayed);
         }

@@ -2,7 +2,7 @@
 //!
 //! The use of a column shows that, whatever it is called. A name such as `status` only adds the columns whose use shows nothing yet.
 
-use crate::base::value::{Name, Value};
+use crate::base::value::Name;
 use crate::model::expression::{Expr, Operator, SqlType};
 use crate::model::program::conditions::visit_conditions;
 use crate::model::program::{Program, Relation, Service};
@@ -21,10 +21,8 @@ impl Program {
 
     /// True for a column that begins with a written text and is updated, or that steps set to a written text and ask for one.
     pub(crate) fn is_status(&self, table: Relation, number: u16) -> bool {
-        let Some(column) = self
-            .table_schema(table)
-            .and_then(|own| own.columns.get(usize::from(number)))
-        else {
+        let schema = self.table_schema(table);
+        let Some(column) = schema.and_then(|schema| schema.columns.get(usize::from(number))) else {
             return false;
         };
         if has_name_of_status(column) {
@@ -69,5 +67,5 @@ fn has_name_of_status(column: &Column) -> bool {
 }
 
 fn is_written_text(value: &Expr) -> bool {
-    matches!(value.written_operand(), Expr::Literal(Value::Text(text)) if !text.is_empty())
+    value.written_text().is_some_and(|text| !text.is_empty())
 }

@@ -23,7 +23,8 @@ pub(super) fn only_fills_unread_table(scenario: &Scenario, request: &Request) ->
     }
 }
 
-pub(super) fn only_written_tables(scenario: &Scenario) -> Vec<Relation> {
+/// The tables that no promise names, and whose rows decide nothing in any service.
+pub fn only_written_tables(scenario: &Scenario) -> Vec<Relation> {
     let program = &*scenario.program;
     let mut used = BTreeSet::new();
     for promise in &scenario.promises {

@@ -2,13 +2,16 @@
 
 mod literals;
 mod origins;
+mod promises;
 mod uuids;
+
+pub(super) use promises::read_by_promises;
 
 use super::{Assignment, Decision, Holder, Transfer, ValueFlow};
 use crate::base::value::{Name, Value};
 use crate::model::expression::{Aggregate, Expr, Function, Operator};
 use crate::model::program::{
-    AssignTarget, Callback, FollowStart, Instruction, Program, PromiseKind, Relation, Request, Scenario, TriggerKind,
+    AssignTarget, Callback, FollowStart, Instruction, Program, Relation, Request, TriggerKind,
 };
 use crate::model::sql::{self, Insert, Items, Join, RowSource, Select, Statement};
 use std::collections::BTreeSet;
@@ -68,29 +71,6 @@ pub(super) fn read_code<'p>(program: &'p Program, code: &[(u16, &'p Instruction)
         reader.instruction(instruction);
     }
     reader.flow
-}
-
-/// The columns and the fields of messages that the conditions and selects of the promises read.
-pub(super) fn read_by_promises(scenario: &Scenario) -> BTreeSet<Holder> {
-    let mut reader = Reader::new(&scenario.program, Followed::AllValues);
-    let mut holders = BTreeSet::new();
-    for promise in &scenario.promises {
-        for (relation, name) in promise.fields() {
-            let column = scenario.program.table_schema(relation).and_then(|own| own.column(name));
-            holders.insert(Holder::in_row(relation, column.unwrap_or(u16::MAX).into(), name));
-        }
-        if let PromiseKind::Value { database, select, .. } = &promise.kind {
-            reader.database = *database;
-            reader.select(select);
-        }
-        for query in promise.queries() {
-            reader.database = query.database;
-            reader.select(&query.select);
-        }
-    }
-    holders.extend(reader.flow.assignments.into_iter().flat_map(|item| item.from));
-    holders.extend(reader.flow.decisions.into_iter().flat_map(|condition| condition.reads));
-    holders
 }
 
 impl<'p> Reader<'p> {
