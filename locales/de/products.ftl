@@ -50,4 +50,4 @@ left-out-check = Nimmt an, dass jede Zeile die Checks besteht, die Crashpoint ni
 left-out-column = Nimmt an, dass Spalten, die niemand liest, keine Zeile ablehnen. Kann Crashpoint ihre Definition nicht lesen, sind sie hier `text` ohne Default: { $parts }.
 left-out-type = Nimmt an, dass Typen, die Crashpoint nicht lesen kann, keine Zeile ablehnen. Niemand liest ihre Spalten, die hier `text` sind: { $parts }.
 left-out-trigger = Nimmt an, dass Trigger, die nur benachrichtigen oder eine ungelesene Spalte setzen, nie fehlschlagen. Sie laufen hier nicht: { $parts }.
-outside-check-ignored = `check` und die Grenzen der Typen wirken beim externen System { $party } nicht: Es nimmt jeden Wert an. Mit der Störung `refuse` scheitert ein Aufruf.
+outside-check-ignored = `check` und die Grenzen der Typen wirken beim externen System { $party } nicht. Mit `refuses if` hinter seinen Spalten lehnt es einen Aufruf ab.

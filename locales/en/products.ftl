@@ -59,4 +59,4 @@ left-out-check = Assumes that every row passes the checks that Crashpoint cannot
 left-out-column = Assumes that the columns which nothing reads refuse no row. Those that Crashpoint cannot read are `text` here, without a default: { $parts }.
 left-out-type = Assumes that the types which Crashpoint cannot read refuse no row. Nothing reads their columns, which are `text` here: { $parts }.
 left-out-trigger = Assumes that the triggers which only notify, or set a column that nothing reads, never fail. They do not run here: { $parts }.
-outside-check-ignored = `check` and the limits of types have no effect on the outside party { $party }: it accepts every value. The fault `refuse` makes a call fail.
+outside-check-ignored = `check` and the limits of types have no effect on the outside party { $party }. With `refuses if` behind its columns, it declines a call.

@@ -493,3 +493,10 @@ pub trait Scope {
         Ok(!self.select(select)?.is_empty())
     }
 }
+
+/// A row is the scope of a condition on its columns alone, as a partial index or an outside party has it.
+impl Scope for Row {
+    fn column(&self, _: u8, column: u16) -> Value {
+        self.values().get(usize::from(column)).cloned().unwrap_or(Value::Null)
+    }
+}

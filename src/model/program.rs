@@ -25,7 +25,8 @@ pub mod settings;
 pub(crate) mod table_access;
 pub(crate) mod value_flow;
 
-use crate::base::value::{Millis, Name};
+use crate::base::value::{Millis, Name, Row, Value};
+use crate::model::expression::{Expr, evaluate};
 use crate::model::sql::{DatabaseSchema, TableSchema};
 use std::rc::Rc;
 
@@ -142,6 +143,21 @@ pub struct Outside {
     /// Time from arrival to effect.
     pub takes: Millis,
     pub callback: Option<Callback>,
+    /// A call that meets this condition on the record is refused, always and without an effect.
+    pub refusal: Option<Expr>,
+}
+
+impl Outside {
+    /// `None` if it accepts a call with these values. A condition that is null, or cannot be computed, is not met.
+    pub fn reason_to_refuse(&self, call: &Row) -> Option<String> {
+        let party = &self.record.name;
+        let mut cells = self.record.columns.iter().zip(call.values());
+        if let Some((column, _)) = cells.find(|(column, value)| column.not_null && **value == Value::Null) {
+            return Some(format!("{party}: {} must not be null", column.name));
+        }
+        let is_declined = evaluate(self.refusal.as_ref()?, call) == Ok(Value::Bool(true));
+        is_declined.then(|| format!("{party} declines this call"))
+    }
 }
 
 /// A web hook: the message that an outside party sends for each call that it carries out.

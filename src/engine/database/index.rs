@@ -83,7 +83,7 @@ impl Index {
     /// The row's key; `None` if a column is null, because nulls never conflict, and for a row that a partial index does not have.
     pub(super) fn key(&self, row: &Row) -> Option<Value> {
         if let Some(filter) = &self.filter
-            && is_true(filter, &IndexedRow(row)) != Ok(true)
+            && is_true(filter, row) != Ok(true)
         {
             return None;
         }
@@ -105,16 +105,13 @@ impl Index {
 
     /// The place of a row in the order of the index.
     pub(super) fn entry(&self, row: &Row) -> IndexEntry {
-        let values = self
-            .columns
-            .iter()
-            .map(|(column, _)| IndexedRow(row).column(0, *column));
+        let values = self.columns.iter().map(|(column, _)| Scope::column(row, 0, *column));
         values.map(|value| (value == Value::Null, value)).collect()
     }
 
     /// True if two versions of a row differ in a column of the index or of its condition.
     pub(super) fn changes(&self, before: &Row, after: &Row) -> bool {
-        let differs = |column: u16| IndexedRow(before).column(0, column) != IndexedRow(after).column(0, column);
+        let differs = |column: u16| Scope::column(before, 0, column) != Scope::column(after, 0, column);
         let mut changes = self.columns.iter().any(|(column, _)| differs(*column));
         if let Some(filter) = &self.filter {
             filter.visit(&mut |expr| changes |= matches!(expr, Expr::Column { column, .. } if differs(*column)));
@@ -126,12 +123,3 @@ impl Index {
 struct NoRow;
 
 impl Scope for NoRow {}
-
-/// Scope of the condition of a partial index.
-struct IndexedRow<'a>(&'a Row);
-
-impl Scope for IndexedRow<'_> {
-    fn column(&self, _: u8, column: u16) -> Value {
-        self.0.values().get(usize::from(column)).cloned().unwrap_or(Value::Null)
-    }
-}

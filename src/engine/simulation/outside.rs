@@ -33,9 +33,8 @@ impl OutsideState {
     /// Records the effect unless its idempotency key was used before. Both cases succeed.
     pub fn call(&mut self, outside: &Outside, row: &Row, stamp: Stamp) -> Result<Value, Failure> {
         let row = stored(outside, row);
-        if let Some(missing) = missing(outside, &row) {
-            let detail = format!("{}: {missing} must not be null", outside.record.name);
-            return Err(Failure::new(ErrorClass::Refused, detail));
+        if let Some(reason) = outside.reason_to_refuse(&row) {
+            return Err(Failure::new(ErrorClass::Refused, reason));
         }
         let keys: Vec<(u16, Vec<Value>)> = keys(outside, &row).collect();
         if keys.iter().any(|key| self.keys.contains_key(key)) {
@@ -73,14 +72,6 @@ fn stored(outside: &Outside, row: &Row) -> Row {
         }
     }
     Row::new(outside.record.names.clone(), values)
-}
-
-fn missing<'a>(outside: &'a Outside, row: &Row) -> Option<&'a str> {
-    let cells = outside.record.columns.iter().zip(row.values());
-    cells
-        .into_iter()
-        .find(|(column, value)| column.not_null && **value == Value::Null)
-        .map(|(column, _)| &*column.name)
 }
 
 fn keys<'a>(outside: &'a Outside, row: &'a Row) -> impl Iterator<Item = (u16, Vec<Value>)> + 'a {

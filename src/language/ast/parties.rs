@@ -1,7 +1,7 @@
 //! Syntax of brokers and outside parties.
 
 use super::tables::TableSyntax;
-use super::{Ident, Qualified};
+use super::{Expression, Ident, Qualified};
 use crate::base::value::Millis;
 use crate::model::program::product::Clause;
 use crate::model::program::settings::table::SettingValue;
@@ -54,4 +54,6 @@ pub struct OutsideSyntax {
     pub takes: Millis,
     /// The queue of `calls back`, and its `after`.
     pub callback: Option<(Qualified, Option<Millis>)>,
+    /// The condition of `refuses if`.
+    pub refusal: Option<Expression>,
 }

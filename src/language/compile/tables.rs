@@ -31,17 +31,15 @@ pub fn declare(file: &File, symbols: &mut Symbols, diagnostics: &mut Vec<Diagnos
         }
     }
     for (index, outside) in file.outsides.iter().enumerate() {
-        let record = table(
-            Relation::Outside(number(index)),
-            &outside.record,
-            &[],
-            symbols,
-            diagnostics,
-        );
+        let relation = Relation::Outside(number(index));
+        let record = table(relation, &outside.record, &[], symbols, diagnostics);
+        let refusal = outside.refusal.as_ref();
+        let refusal = refusal.map(|condition| row_condition(condition, relation, &record, symbols, diagnostics));
         symbols.outsides.push(Outside {
             record,
             takes: outside.takes,
             callback: None,
+            refusal,
         });
     }
 }

@@ -1,5 +1,6 @@
 //! Parser for the scenario header, databases, brokers and outside parties.
 
+use super::expression::expression;
 use super::schema::Schema;
 use super::sql_names::qualified;
 use super::{Parser, once, settings, sql, twice};
@@ -305,18 +306,29 @@ pub(super) fn outside(cursor: &mut Cursor<'_>) -> Parsed<OutsideSyntax> {
         let problem = Problem::NotInSql("outside … references".to_owned());
         return Err(Box::new(Diagnostic::new(key.parent.span(), problem)));
     }
-    let takes = if cursor.eat("takes") { cursor.time()? } else { 0 };
-    let mut callback = None;
-    if cursor.eat("calls") {
-        cursor.require("back")?;
-        let queue = qualified(cursor)?;
-        let after = cursor.eat("after").then(|| cursor.span_of_time()).transpose()?;
-        callback = Some((queue, after));
-    }
-    cursor.finish()?;
-    Ok(OutsideSyntax {
+    let mut outside = OutsideSyntax {
         record,
-        takes,
-        callback,
-    })
+        takes: 0,
+        callback: None,
+        refusal: None,
+    };
+    // The clauses come in any order, so that an edit can append one.
+    loop {
+        if outside.takes == 0 && cursor.eat("takes") {
+            outside.takes = cursor.time()?;
+        } else if outside.callback.is_none() && cursor.eat("calls") {
+            cursor.require("back")?;
+            let queue = qualified(cursor)?;
+            let after = cursor.eat("after").then(|| cursor.span_of_time()).transpose()?;
+            outside.callback = Some((queue, after));
+        } else if outside.refusal.is_none() && cursor.eat("refuses") {
+            cursor.require("if")?;
+            let was_sql = cursor.set_sql(true);
+            outside.refusal = Some(expression(cursor)?);
+            cursor.set_sql(was_sql);
+        } else {
+            cursor.finish()?;
+            return Ok(outside);
+        }
+    }
 }

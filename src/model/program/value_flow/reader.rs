@@ -134,6 +134,9 @@ impl<'p> Reader<'p> {
             self.conditions(&unique.filter);
         }
         self.conditions(schema.checks.iter().map(|check| &check.condition));
+        if let Relation::Outside(party) = relation {
+            self.conditions(&self.program.outsides[usize::from(party)].refusal);
+        }
         for key in &schema.foreign_keys {
             let columns = key.columns.iter().map(|column| Holder::Column(relation, *column));
             self.decide(columns.collect(), None, false);

@@ -40,11 +40,11 @@ impl Effects {
 
     /// False if the call's idempotency key was used before. Errors: the party refuses the call.
     pub fn apply(&mut self, outside: u16, row: &Row) -> Result<bool, String> {
-        let record = &self.program.outsides[usize::from(outside)].record;
-        let mut cells = record.columns.iter().zip(row.values());
-        if let Some((column, _)) = cells.find(|(column, value)| column.not_null && **value == Value::Null) {
-            return Err(format!("{}: {} must not be null", record.name, column.name));
+        let party = &self.program.outsides[usize::from(outside)];
+        if let Some(reason) = party.reason_to_refuse(row) {
+            return Err(reason);
         }
+        let record = &party.record;
         let keys = record.uniques.iter().enumerate().map(|(index, unique)| {
             let cell = |column: &u16| row.values()[usize::from(*column)].clone();
             (outside, index, unique.columns.iter().map(cell).collect::<Vec<_>>())
