@@ -21,7 +21,6 @@ repair-rule = { $rule ->
     [no-deduplication] keine Deduplizierung
     [acknowledge-first] zuerst bestätigen
     [mark-before-sending] vor dem Senden markieren
-    [receiver-inbox] Empfänger mit Inbox
     [start-at-beginning] am Anfang beginnen
     [read-committed] nur Committetes lesen
     [idempotent-producer] idempotenter Producer
@@ -76,7 +75,6 @@ edit-clause = { $edit ->
     [no-deduplication] die Queue verwirft Nachrichten mit bekannter ID nicht mehr
     [acknowledge-first] { $who } bestätigt vor seiner Anfrage
     [mark-before-sending] die Zeile wird vor dem Senden geschrieben
-    [receiver-inbox] ein Empfänger speichert die Nachrichten-ID in der Transaktion seiner Arbeit und überspringt bekannte IDs
     [start-at-beginning] eine Gruppe ohne Offset beginnt am Anfang
     [read-committed] { $who } liest nur committete Nachrichten
     [idempotent-producer] der Broker erkennt die Wiederholungen des Clients
@@ -156,7 +154,7 @@ edit-cost = { $edit ->
     [lock-rows] Ein Fehler oder Absturz vor dem Commit macht alle Änderungen seit der Sperre rückgängig. Andere Transaktionen warten auf diese Zeilen, ein Abbruch kann also zu spät kommen. Ein Vorgang, der immer fehlschlägt, kann die späteren aufhalten. Sperrt eine Transaktion in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen. Ändert ein aufgerufener Service diese Zeilen, blockiert er den Aufrufer.
     [send-after-commit] Schlägt die Anfrage fehl oder kommt ihr ein Absturz zuvor, bleiben die Änderungen committet und zeigen nicht, dass sie fehlt.
     [await-confirmation] Der Sender wird langsamer, und ein Senden, das immer fehlschlägt, kann seine spätere Arbeit aufhalten.
-    [outbox] Lässt sich die Anfrage nicht speichern, wird auch die Arbeit zurückgerollt. Das Relay sendet später als das Original, andere Nachrichten können also früher ankommen. Nach einem Absturz oder Fehler sendet es eine Zeile erneut, und eine Zeile, die immer fehlschlägt, hält die späteren auf.
+    [outbox] Die Arbeit scheitert, wenn sich ihre Zeile nicht speichern lässt. Das Relay sendet später, sodass andere Nachrichten früher ankommen können, und es kann eine Zeile erneut senden. Eine Zeile, die immer scheitert, hält spätere auf.
    *[other] { "" }
 }
 
@@ -309,16 +307,14 @@ offer-difference = { $doubt } Beide Ergebnisse stammen aus dem geänderten Entwu
 offer-allowed-repeats = Allgemein gilt: Nach einem Absturz, Herunterfahren oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.
 offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }, bei einer Pause oder Verzögerung länger. Andere Transaktionen, die diese Zeilen ändern, müssen warten, und keine sieht seine Änderungen vor dem Commit. Bis dahin liefert `now()` die Zeit von `begin`.
 offer-borrowed-id = Die Inbox verwendet { $field } als ID. Eine spätere Nachricht oder ein späterer Aufruf mit demselben Wert in { $field } wird übersprungen. Der Wert muss daher eindeutig sein.
-offer-relayed-call = Die Arbeit wird vor dem Aufruf von { $party } committet und bleibt auch, wenn { $party } ablehnt.
+offer-relayed-call = { $count ->
+    [one] Die Arbeit wird vor dem Aufruf von { $party } committet und bleibt auch, wenn { $party } ablehnt.
+   *[other] Die Arbeit wird vor den Aufrufen von { $party } committet und bleibt auch, wenn einer abgelehnt wird.
+}
 offer-setting = „{ $label }“ wird auf { $value } gesetzt.
 offer-other-faults = „{ $kind }“ ist bei anderen Störungen möglich: { $faults }.
 offer-new-dead-letters = Diese Störungen können einen Dead Letter hinterlassen: { $faults }.
 offer-dead-letter-without-fault = Eine Nachricht endet auch ohne Störung als Dead Letter.
-offer-repeats-in-queue = { $points ->
-    [0] Die Queue kann eine Nachricht weiterhin doppelt erhalten.
-    [one] An 1 Absturzstelle erhält die Queue eine Nachricht weiterhin doppelt.
-   *[other] An { $points } Absturzstellen erhält die Queue eine Nachricht weiterhin doppelt.
-} Das Versprechen zählt jetzt stattdessen die Arbeit des Empfängers.
 
 offer-nothing = Die Suche fand keine Änderung, die alle ihre Prüfungen besteht. Eine andere Abhilfe kann es trotzdem geben.
 offer-tried = Versucht: { $tried }.
@@ -332,7 +328,6 @@ offer-once-needs-key = „Genau einmal“ geht nur, wenn { $party } Wiederholung
 offer-heading = { $rule ->
     [outbox] Outbox einbauen
     [inbox] Inbox einbauen
-    [receiver-inbox] Empfänger mit Inbox einbauen
     [dead-letter] Dead-Letter-Queue einbauen
     [keep-dead-letters] Dead-Letter-Queue einbauen
     [idempotency-key] Idempotenzschlüssel mitsenden

@@ -22,7 +22,6 @@ repair-rule = { $rule ->
     [no-deduplication] no deduplication
     [acknowledge-first] acknowledge first
     [mark-before-sending] mark before sending
-    [receiver-inbox] receiver with an inbox
     [start-at-beginning] start at the beginning
     [read-committed] read committed
     [idempotent-producer] idempotent producer
@@ -79,7 +78,6 @@ edit-clause = { $edit ->
     [no-deduplication] the queue no longer drops a message with a known id
     [acknowledge-first] { $who } acknowledges before its request
     [mark-before-sending] the row is written before sending
-    [receiver-inbox] a receiver stores the message id in the transaction of its work and skips a known id
     [start-at-beginning] a group without an offset starts at the beginning
     [read-committed] { $who } reads committed messages only
     [idempotent-producer] the broker recognises the client's own retries
@@ -159,7 +157,7 @@ edit-cost = { $edit ->
     [lock-rows] A failure or a crash before the commit undoes all changes since the lock. Other transactions wait for these rows, so a cancellation can come too late. An item that always fails can hold up the later ones. A transaction that locks rows in the opposite order can deadlock with this one, and one of them is then aborted. A called service that changes these rows blocks its caller.
     [send-after-commit] If the request fails, or a crash comes before it, the changes stay committed and do not show that it is missing.
     [await-confirmation] The sender is slower, and a publish that keeps failing can hold up its later work.
-    [outbox] If the request cannot be stored, the work is rolled back with it. The relay sends later than the original, so other messages can come first. After a crash or a failure it sends a row again, and a row that always fails holds up the later ones.
+    [outbox] The work fails if its row cannot be stored. The relay sends later, so other messages can come first, and it can send a row again. A row that always fails holds up later ones.
    *[other] { "" }
 }
 
@@ -346,18 +344,17 @@ offer-allowed-repeats = In general: A message or call can be repeated after a cr
 # Arguments: $holder, $time
 offer-slow-lock = { $holder } now holds its row locks for up to { $time }, and longer if it is paused or slow. Other transactions that change these rows must wait, and none sees its changes before the commit. Until then, `now()` gives the time of `begin`.
 offer-borrowed-id = The inbox takes { $field } for the id. A later message or call with the same { $field } is skipped, so each needs a value of its own there.
-offer-relayed-call = The work is committed before { $party } is called, and stays if { $party } refuses.
+# Arguments: $count, $party
+offer-relayed-call = { $count ->
+    [one] The work is committed before { $party } is called, and stays if { $party } refuses.
+   *[other] The work is committed before { $party } are called, and stays if one of them refuses.
+}
 # Arguments: $label, $value
 offer-setting = “{ $label }” is set to { $value }.
 # Arguments: $faults, $kind
 offer-other-faults = It can end as “{ $kind }” under other faults: { $faults }.
 offer-new-dead-letters = These faults can leave a dead letter: { $faults }.
 offer-dead-letter-without-fault = A message ends as a dead letter even without a fault.
-offer-repeats-in-queue = { $points ->
-    [0] The queue can still get a message twice.
-    [one] At 1 crash point the queue still gets a message twice.
-   *[other] At { $points } crash points the queue still gets a message twice.
-} The promise now counts the receiver's work instead.
 
 offer-nothing = The search found no change that passes all its checks. Another repair may still exist.
 offer-tried = Tried: { $tried }.
@@ -372,7 +369,6 @@ offer-once-needs-key = Nothing can give exactly once unless { $party } drops rep
 offer-heading = { $rule ->
     [outbox] add an outbox
     [inbox] add an inbox
-    [receiver-inbox] add a receiver with an inbox
     [dead-letter] add a dead-letter queue
     [keep-dead-letters] add a dead-letter queue
     [idempotency-key] add an idempotency key

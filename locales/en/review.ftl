@@ -1,12 +1,11 @@
 ## The review: the comment on a design of one's own
 
-# Arguments: $counts, $title
-review-head = { $title }: { $counts }.
 # Arguments: $before, $now, $title, $word
-review-head-changed = { $title }. Before: { $word }, { $before }. After the change: { $now }.
+review-head-changed = { $title }. Before: { $word }, { $before }. After the change: { $now }
 review-not-counted = the crash points were not counted
+review-failures = Failures
 review-service = Service
-review-fault = Fault and step
+review-fault = Fault
 review-harm = Harm
 review-cure = Cure
 # Arguments: $kind, $subject
@@ -20,96 +19,210 @@ review-handler = { $kind ->
     [at] on a request
    *[other] in its settings
 }
-# Arguments: $handler, $others, $place
-review-crash = Crash { $handler }, { $place }{ $others ->
-    [0] {""}
-    [one] {" "}(or at 1 other step)
-   *[other] {" "}(or at { $others } other steps)
-}
+review-crash = Crash { $place }
+# Arguments: $effects, $kind
+review-also = { $kind ->
+    [lost] Also lost
+    [duplicate] Also twice
+    [phantom] Also without a cause
+    [wrong-value] Also wrong
+    [out-of-order] Also out of order
+    [stuck] Also stuck
+    [blocked] Also blocked
+    [dead-lettered] Also dead-lettered
+   *[growth] Also grows
+}: `{ $effects }`.
 review-trial = If { $condition }
 review-no-fault = None: it fails in each run
 review-no-cure = none found
 review-still-open = still open: { $cure }
+review-new-failure = new with this change; its cure: { $cure }
 review-accepted = accepted as a risk
 review-cure-below = the changes below
 review-cure-in-part = { $cure } (not proven)
 # Arguments: $cure, $service
 review-cure-at = { $cure } in { $service }
-review-cure-order = other order of steps
 review-accept = accept the risk
 review-offer-lines = The lines of this change, and its costs
+
+## Promises
+
+review-promises = Promises
+# Arguments: $cause, $effects
+review-promise-each = For each { $cause }: { $effects }.
+# Arguments: $amount, $one
+review-promise-amount = { $amount ->
+    [most] at most
+    [least] at least
+   *[exactly] exactly
+} { $one }
+review-promise-unless-status = (unless it is `{ $status }`)
+review-promise-unless = (unless there is one in { $set })
+# Arguments: $noun, $statuses
+review-promise-statuses = Final status of each { $noun }: `{ $statuses }`
+# Arguments: $count, $set
+review-promise-at-most = { $count ->
+    [0] At the end, nothing is in { $set }
+   *[other] At the end, at most { $count } are in { $set }
+}
+# Arguments: $by, $set
+review-promise-order = The entries of { $set } come in the order of `{ $by }`
+review-promise-per = for each `{ $value }`
+# Arguments: $copy, $source
+review-promise-agrees = At the end, { $copy } agrees with { $source }
+review-promise-value = At the end, `{ $condition }`
 
 ## What to change
 
 review-changes = What to change
-review-one-transaction = Run all its SQL in one transaction.
-# Arguments: $first, $last
-review-transaction = Run the steps from `{ $first }` to `{ $last }` in one transaction.
-review-own-transaction = Run `{ $line }` in a transaction of its own.
-# Arguments: $consumer, $id
-review-step-inbox = First insert `{ $id }` into the inbox, as consumer `{ $consumer }`.
-review-step-inbox-id = First insert the id of the message into the inbox, as consumer `{ $consumer }`.
-# Arguments: $request, $target
-review-step-outbox = { $request ->
-    [call] Where it calls `{ $target }`, insert that call into the outbox instead, in the transaction.
-   *[message] Where it publishes `{ $target }`, insert that message into the outbox instead, in the transaction.
+review-harmful = These changes do harm as they stand
+# Arguments: $name, $verb
+review-step = { $verb ->
+    [begin] begin a transaction
+    [commit] commit
+    [rollback] roll back
+    [savepoint] set a savepoint
+    [prepare] prepare the transaction
+    [begin-broker] begin a transaction on the broker
+    [commit-broker] commit on the broker
+    [rollback-broker] roll back on the broker
+    [insert] insert into `{ $name }`
+    [update] update `{ $name }`
+    [delete] delete from `{ $name }`
+    [read] read `{ $name }`
+    [lock] read and lock `{ $name }`
+    [mark] mark the row as sent
+    [log] write the log
+    [compute] compute `{ $name }`
+    [publish] publish to `{ $name }`
+    [publish-async] publish to `{ $name }` without waiting
+    [confirm] wait for the confirmation
+    [call] call `{ $name }`
+    [ack] acknowledge
+    [nack] give the message back
+    [nack-dead] reject the message as a dead letter
+    [extend] extend the lease
+    [keep] keep extending the lease
+    [redrive] bring the dead letters back
+    [sleep] wait
+    [done] stop here
+    [return] answer
+    [fail] end with an error
+    [exit] end the process
+    [break] leave the loop
+    [continue] take the next one
+    [go-on] go on
+    [if] if `{ $name }`
+    [if-new] if the id is new
+    [if-known] if the id is known
+    [else-if] otherwise, if `{ $name }`
+    [else] otherwise
+    [for] for each of `{ $name }`
+    [repeat] repeat
+    [try] try
+    [meanwhile] meanwhile, at intervals
+    [on-duplicate] on a duplicate key
+    [on-refused] if that is refused
+    [on-error] after an error
+    [on] after an error of the kind `{ $name }`
+   *[run] run `{ $name }`
 }
-# Arguments: $request, $target
-review-send-before-commit = { $request ->
-    [call] Call `{ $target }` before the commit.
-   *[message] Publish `{ $target }` before the commit.
+# Arguments: $fields, $request
+review-step-with = { $request } with `{ $fields }`
+# Arguments: $list, $value
+review-step-append = add `{ $value }` to `{ $list }`
+# Arguments: $id, $inbox
+review-step-inbox = record `{ $id }` in `{ $inbox }`
+# Arguments: $count, $outbox, $targets
+review-step-rows = { $count ->
+    [one] add a row for `{ $targets }` to `{ $outbox }`
+   *[other] add rows for `{ $targets }` to `{ $outbox }`
 }
-# Arguments: $request, $target
-review-send-after-commit = { $request ->
-    [call] Call `{ $target }` after the commit.
-   *[message] Publish `{ $target }` after the commit.
+review-relay-polls = Poll every { $interval }, and send the unsent rows in order.
+review-relay-marks = { $held ->
+    [item] Mark a row once its receiver has confirmed it. A row that fails is tried again, and holds up only its own item.
+   *[all] Mark a row once its receiver has confirmed it. A row that fails is tried again, and holds up all later ones.
 }
-# Arguments: $field, $target
-review-new-field = Also send `{ $field }` to `{ $target }`.
-# Arguments: $key, $party
-review-key = Each call to `{ $party }` needs an idempotency key made of that name and `{ $key }`, the same in each repeat.
-review-dead-letters = Add a dead-letter queue to `{ $queues }`, for the messages that are rejected or use up their attempts.
-review-database = Give it a database, `{ $name }`.
-review-add = Add `{ $line }`.
-# Arguments: $behind, $line
-review-add-behind = After `{ $behind }`, add `{ $line }`.
-review-add-first = At the start, add `{ $line }`.
-review-enclose = Put the steps into a block: `{ $block }`.
-review-move-first = Move `{ $line }` to the start.
-# Arguments: $behind, $line
-review-move-behind = Move `{ $line }` behind `{ $behind }`.
-# Arguments: $new, $old
-review-replace = Replace `{ $old }` with `{ $new }`.
-review-remove = Remove `{ $line }`.
-review-relay = Relay
-review-relay-explained = Run one for each outbox: { $relays }. It polls, sends the unsent rows in order, and marks a row only after the receiver has confirmed it. After an error it begins with that row at its next poll. Ids and keys come from the row, so a repeat has the same ones.
-review-relay-marks-first = For { $relays }: mark a row and commit before it is sent, and never try it again.
-# Arguments: $database, $relay
-review-relay-on = { $relay } on `{ $database }`
+review-relay-marks-first = A row for `{ $target }` is marked and committed before it is sent, and is never tried again.
+# Arguments: $steps, $target
+review-relay-route = For `{ $target }`: { $steps }.
 review-inbox = Inbox
-review-inbox-explained = If the id is already there, roll back and skip the work. In both cases acknowledge or answer as the last step. After any other error, roll back and do not acknowledge.
+review-inbox-id = `id` is the field that the sender has set, never an id that the broker makes.
+review-inbox-known = If it is recorded already, roll back and acknowledge.
+review-broker-sending = The broker must store a message before it confirms it.
+review-broker-receiving = After an error, roll back and give the message back, so that it comes again.
+review-web-hook = To acknowledge a web hook, answer 200. After an error, roll back and answer 500.
+# Arguments: $name, $value
+review-setting = { $name ->
+    [key] each call gets an idempotency key, made of this name and `{ $value }`
+    [instances] { $value } instances
+    [database] uses the database `{ $value }`
+    [prefetch] a prefetch of { $value }
+    [batch] batches of up to { $value } messages
+    [handlers] { $value } handlers side by side
+    [starts-at-end] a new group starts at the end
+    [starts-at-beginning] a new group starts at the beginning
+    [reads-committed] reads committed messages only
+    [idempotent] an idempotent producer
+    [no-retries] the client library repeats no request
+    [auto-commit] a timer commits the offsets
+    [product] runs on { $value }
+    [topic] a topic for `{ $value }`
+    [queue] a queue
+    [dead-letters] a dead-letter queue takes its rejected messages, and those without further attempts
+    [volatile] a restart of the broker loses its messages
+    [grouped] messages with the same key are delivered one after the other
+    [drops-oldest] drops its oldest message when it is full
+    [capacity] room for { $value } messages
+    [partitions] { $value } partitions
+   *[schema] the schema has `{ $value }`
+}
+review-setting-gone = no longer: { $setting }
 
-## What it rests on
+## Costs and assumptions
 
+review-costs = What it costs
 review-rests-on = What it rests on
-review-risk = Accepted risk: { $risk }
+# Arguments: $effect, $harm
+review-risk = { $harm ->
+    [lost] Accepted risk: a fault can lose { $effect }.
+   *[twice] Accepted risk: a fault can repeat { $effect }.
+}
+review-fails-on = Checked on a generic broker. With their defaults, the design fails on: { $products }.
+review-undecided-on = The check did not come to an end on: { $products }.
 
 ## SQL
 
 review-sql = The SQL to run (PostgreSQL)
-review-sql-database = In the database `{ $database }`:
-review-sql-insert = In the transaction of the work, one row for each message or call
-review-sql-fetch = The relay: one transaction for each row, until none is left. A second relay waits at the lock, so the order is kept.
-review-sql-mark = Send the row, wait for the confirmation, mark it, and commit.
-review-sql-mark-first = Mark the row, commit, and then send it.
+# Arguments: $count, $databases
+review-sql-databases = { $count ->
+    [one] In the database `{ $databases }`:
+   *[other] In each of the databases `{ $databases }`:
+}
+review-sql-insert = In the transaction of the work, one row for each message or call. item_key names what it is about, such as the order.
+# Arguments: $kind, $service, $target, $values
+review-sql-request = { $kind ->
+    [call] { $service } calls { $target }
+   *[message] { $service } publishes to { $target }
+}: { $values }
+review-sql-fetch = The relay, one transaction for each row, until this finds none. Two relays can run side by side; each item stays in order.
+review-sql-mark = Send the payload to its target. Once that is confirmed, mark the row and commit.
+review-sql-mark-first = Only for { $targets }: mark the row, commit, then send it once, and ignore an error.
+review-sql-wait = If the sending fails, let the row wait instead, and commit. $2 is the error.
+review-sql-watch = Monitoring: the age of the oldest unsent row
 review-sql-clean-outbox = Clean-up, once a day
-review-sql-inbox = First in the transaction of the work. If it inserts no row, the message is a repeat.
+review-sql-inbox = First in the transaction of the work. $1 names the handler, $2 is the id from the payload. If it inserts no row, the message is a repeat.
 review-sql-clean-inbox = Clean-up, once a day. Keep an id for as long as its message can come again.
 
 ## Tests
 
 review-tests = One test for each failure
-review-tests-start = Start each test with empty tables and queues, and with all services and relays running. Then give it these rows and requests (`at` is the time since the start):
+review-tests-start = Start each test with empty tables and queues, and with all services and relays running. Then give it these rows and requests:
+# Arguments: $time, $times
+review-input-at = { $times ->
+    [one] after { $time }
+   *[other] after { $time }, { $times } times
+}
 review-tests-end = Wait until no message or outbox row is left to process. Without a fault, this must be there:
 review-tests-faults = A crash before a commit only undoes the transaction: the request fails, or the message comes again. So a test kills after the commit, or in the relay that has taken over the step. Start a killed process again at once; the broker delivers again what was not acknowledged.
 review-test-relays = Also kill each relay after each kind of message or call, before it marks the row. The end must be as without a fault, except where a repeat is allowed.
@@ -144,9 +257,9 @@ review-end-count = { $kind ->
 
 ## The link
 
-review-design-now = The simulated design after the change
-review-design-note = Read the conditions and the fields of the messages here. Build outbox and inbox from the SQL above: this model of them is simpler.
 review-compare = Compare both designs in Crashpoint, a simulator
 review-no-link = { $reason } To try it, paste the text below into Crashpoint, a simulator.
 review-text-before = The text before the change
 review-text = The text to paste
+review-part-too-long = Left out, since it is too long for a comment: { $title }.
+review-link-too-long = The link to the designs is too long for a comment. Attach their files instead.

@@ -11,7 +11,7 @@ use crate::export::json::{RunReport, SweepReport};
 use crate::export::link::{self, BEFORE_MARK, Link, LinkError};
 use crate::export::mermaid::{self, RunDiagram};
 use crate::export::share::{
-    Answer, AnswerTask, Comment, CommentLink, EarlierDesign, Review, Theme, flagged_title, picture,
+    Answer, AnswerTask, Comment, CommentLink, Review, ReviewChecks, Theme, flagged_title, picture,
 };
 use crate::export::title::{self, Title};
 use crate::judge::verdict::Verdict;
@@ -227,13 +227,11 @@ impl ShareCommand {
         };
         let events_max = self.events_max(text, scenario);
         let before = before.filter(|before| !has_same_code(before, &task.answer.text));
-        let earlier = before.and_then(|before| EarlierDesign::new(&before, None, events_max));
-        let command = if earlier.is_some() { "open" } else { "run" };
+        let checks = ReviewChecks::new(before.as_deref(), events_max);
+        let command = if checks.compares() { "open" } else { "run" };
         let link_to = |fragment: &str| self.comment_link(command, fragment);
-        progress::during("Checking", |_| {
-            while earlier.as_ref().is_some_and(|earlier| !earlier.advance(u64::MAX)) {}
-        });
-        Ok(Some(Review::new(&task, earlier.as_ref(), &link_to, self.language())))
+        progress::during("Checking", |_| while !checks.advance(&task, u64::MAX) {});
+        Ok(Some(Review::new(&task, &checks, &link_to, self.language())))
     }
 
     /// The design before the change, if the link of a review has brought it along.

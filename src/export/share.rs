@@ -24,6 +24,6 @@ pub use document::{Part, Sentence};
 pub use matrix::{CellResult, MatrixPicture, PictureRow, matrix_picture};
 pub use notes::{ChangeNote, DesignNotes, sign};
 pub use picture::{Theme, picture};
-pub use review::{EarlierDesign, Review};
+pub use review::{Review, ReviewChecks};
 pub use sequence::sequence_picture;
 pub use task::AnswerTask;

@@ -9,8 +9,8 @@ mod statements;
 mod with;
 mod words;
 
+pub(crate) use difference::has_same_code;
 pub use difference::{DiffLine, LineChange, difference, unshared_lines};
-pub(crate) use difference::{has_same_code, without_comments};
 pub use splice::Splice;
 pub use statements::{Body, Statement, StatementKind, statements};
 pub(crate) use with::main_part;

@@ -39,18 +39,4 @@ impl WaysToFail {
     pub fn contains(&self, way: &WayToFail) -> bool {
         self.0.contains_key(way)
     }
-
-    /// True if a run ends so, whichever service has crashed.
-    pub fn has(&self, how: BrokenHow) -> bool {
-        self.iter().any(|way| way.how() == how)
-    }
-
-    /// The number of crash points at which a run ends so.
-    pub fn points_with(&self, how: BrokenHow) -> usize {
-        let after_crash = self
-            .0
-            .iter()
-            .filter(|(way, _)| way.how() == how && way.crashed.is_some());
-        after_crash.map(|(_, runs)| runs).sum()
-    }
 }

@@ -4,13 +4,13 @@ use crate::app::core::design_text::same_design;
 use crate::app::core::earlier_design::earlier_text;
 use crate::app::core::scenario::EVENTS_AT_ONCE;
 use crate::app::core::session::Session;
-use crate::export::share::{EarlierDesign, Review};
+use crate::export::share::{Review, ReviewChecks};
 use crate::language::outline::has_same_code;
 
 #[derive(Debug)]
 pub enum CommentKind {
     Short,
-    Review(Option<EarlierDesign>),
+    Review(Box<ReviewChecks>),
 }
 
 impl CommentKind {
@@ -22,6 +22,10 @@ impl CommentKind {
         if !Review::is_for(&loaded.text, &loaded.scenario, is_linked) {
             return CommentKind::Short;
         }
-        CommentKind::Review(earlier.and_then(|text| EarlierDesign::new(&text, Some(&session.checks), EVENTS_AT_ONCE)))
+        CommentKind::Review(Box::new(ReviewChecks::sharing(
+            earlier.as_deref(),
+            Some(&session.checks),
+            EVENTS_AT_ONCE,
+        )))
     }
 }

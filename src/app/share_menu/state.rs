@@ -9,7 +9,7 @@ use crate::app::core::slices::{SLICE, Sliced};
 use crate::base::texts::Language;
 use crate::export::link::SharedView;
 use crate::export::mermaid::RunDiagram;
-use crate::export::share::{Answer, AnswerTask, ChangeNote, Comment, CommentLink, EarlierDesign, Part, Review, Theme};
+use crate::export::share::{Answer, AnswerTask, ChangeNote, Comment, CommentLink, Part, Review, ReviewChecks, Theme};
 use std::rc::Rc;
 
 /// A form in which the result is taken along.
@@ -116,8 +116,8 @@ impl ShareMenuState {
 
         let result = match self.kind.as_deref().filter(|_| is_done) {
             Some(CommentKind::Short) => SharedResult::of_run(&task, drawings.diagram.clone(), session),
-            Some(CommentKind::Review(earlier)) if earlier.iter().all(|earlier| earlier.advance(SLICE)) => {
-                SharedResult::of_design(&task, earlier.as_ref(), session)
+            Some(CommentKind::Review(checks)) if checks.advance(&task, SLICE) => {
+                SharedResult::of_design(&task, checks, session)
             }
             _ => return,
         };
@@ -157,8 +157,8 @@ impl SharedResult {
         }
     }
 
-    fn of_design(task: &AnswerTask, earlier: Option<&EarlierDesign>, session: &Session) -> SharedResult {
-        let review = Review::new(task, earlier, &|fragment| link_to(fragment, session), session.language);
+    fn of_design(task: &AnswerTask, checks: &ReviewChecks, session: &Session) -> SharedResult {
+        let review = Review::new(task, checks, &|fragment| link_to(fragment, session), session.language);
         SharedResult {
             content: CommentContent::Review(review.parts),
             markdown: review.markdown,

@@ -1,190 +1,185 @@
-//! Turns the difference of two designs into what a team has to change, service by service.
+//! Says in plain words what a team has to build, to get from one design to another.
 //!
-//! It reads only the two texts, so it does not matter whether an offer, a switch or the keyboard made the change. The lines of each
-//! handler are compared. The textbook patterns get an [`Instruction`] of their own, and each other difference is given as lines.
+//! Each sentence is read from the `Design` after the change, so it describes what was checked. The earlier design only selects the
+//! handlers and settings that are worth telling. It does not matter whether an offer, a switch or the keyboard has made the change.
+//!
+//! | module | tells |
+//! |---|---|
+//! | `steps` | the steps of a handler, in their order |
+//! | `relays` | the relays that an edit has written, and the tables that deploy them |
+//! | `brokers` | how to send, acknowledge and fail on the broker of the design |
+//! | `settings` | instances, tables, keys, and the rules of queues and clients |
+//! | `made_edits` | the named edits that the change contains, and their costs |
+//! | `promises` | the promises, and those that the change has weakened |
 
-mod declarations;
-mod handler_change;
+mod brokers;
 mod handler_name;
-mod lines;
-mod storage;
+mod made_edits;
+mod promises;
+mod relays;
+mod settings;
+mod steps;
 
+pub(crate) use brokers::on_each_product;
 pub(crate) use handler_name::HandlerName;
-pub(crate) use lines::on_one_line;
-pub(crate) use storage::{DatabaseStorage, OutboxTable, storage};
+pub(crate) use made_edits::MadeEdit;
+pub(crate) use relays::{Storage, StoredRequest};
 
 use super::reading::editable::Editable;
-use super::reading::outbox::{Outbox, outboxes};
+use crate::base::texts::{self, Language};
+use crate::base::translated::capitalised;
 use crate::language::outline::Block;
 use crate::model::program::Scenario;
-use crate::model::program::design::WriteKind;
+use crate::model::program::design::StepFacts;
+use relays::StandardRelay;
+use steps::StepWriter;
 
-/// One thing to do. Lines and fields are as the text has them.
+/// One item of the list of changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Instruction {
-    /// All SQL statements of the handler share one transaction.
-    OneTransaction,
-    Transaction {
-        first: String,
-        last: String,
-    },
-    Inbox {
-        consumer: String,
-        id: String,
-    },
-    /// The message or call goes into the outbox, and is no longer sent by the handler.
-    Outbox {
-        target: String,
-        is_call: bool,
-    },
-    /// A request that the handler still makes itself, now that it has a new transaction.
-    DirectSend {
-        target: String,
-        is_call: bool,
-        is_before_commit: bool,
-    },
-    NewField {
-        target: String,
-        field: String,
-    },
-    IdempotencyKey {
-        party: String,
-        key: String,
-    },
-    DeadLetterQueues {
-        queues: Vec<String>,
-    },
-    Database {
-        name: String,
-    },
-    Add {
-        line: String,
-        behind: Option<String>,
-    },
-    /// A new block around lines that were there before.
-    Enclose {
-        block: String,
-    },
-    Move {
-        line: String,
-        behind: Option<String>,
-    },
-    Replace {
-        old: String,
-        new: String,
-    },
-    Remove {
-        line: String,
-    },
-}
-
-/// The instructions for one handler, or for a service, database, broker or outside party as a whole. Never empty.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct PartChange {
+pub(crate) struct Instruction {
+    /// A service, database, queue or outside party; or a pattern, such as "Inbox".
     pub part: String,
     pub handler: Option<HandlerName>,
-    pub instructions: Vec<Instruction>,
-    /// The handler has a further entry in an inbox, be it that of the textbook or one that the user has typed.
-    pub gains_inbox: bool,
-    pub gains_outbox: bool,
+    pub text: String,
 }
 
-impl PartChange {
-    fn of_whole(part: &Block<'_>, instructions: Vec<Instruction>) -> PartChange {
-        PartChange {
-            part: part.name().to_owned(),
+impl Instruction {
+    fn about(part: impl Into<String>, text: String) -> Instruction {
+        Instruction {
+            part: part.into(),
             handler: None,
-            instructions,
-            gains_inbox: false,
-            gains_outbox: false,
+            text,
         }
     }
 }
 
-/// One of the two texts that are compared.
-struct Version<'d> {
-    editable: &'d Editable<'d>,
-    /// Those of the textbook form, which the review can explain in general.
-    outboxes: Vec<Outbox<'d>>,
+/// A design, and its words in one language.
+pub(crate) struct DesignWords<'t> {
+    editable: Editable<'t>,
+    language: Language,
 }
 
-impl<'d> Version<'d> {
-    fn new(editable: &'d Editable<'d>) -> Version<'d> {
-        let mut outboxes = outboxes(editable);
-        outboxes.retain(|outbox| outbox.has_own_form() && outbox.relay().trigger.is("every"));
-        Version { editable, outboxes }
+impl<'t> DesignWords<'t> {
+    pub fn new(text: &'t str, scenario: &'t Scenario, language: Language) -> DesignWords<'t> {
+        DesignWords {
+            editable: Editable::new(text, scenario),
+            language,
+        }
     }
 
-    fn service(&self, name: &str) -> Option<&'d Block<'d>> {
-        self.editable.declared("service").find(|other| other.name() == name)
-    }
-
-    fn outbox_of_relay(&self, trigger: &Block<'_>) -> Option<&Outbox<'d>> {
-        let mut outboxes = self.outboxes.iter();
-        outboxes.find(|outbox| outbox.relay().trigger.line == trigger.line)
-    }
-
-    /// The numbers of lines of a handler that insert into an inbox, and into an outbox.
-    fn entries_of(&self, handler: &Block<'_>) -> [usize; 2] {
-        let lines = handler.descendants().into_iter();
-        let steps = Vec::from_iter(lines.filter_map(|line| self.editable.steps_at(line).next()));
-        let inserted = steps.iter().flat_map(|step| step.tables_with(WriteKind::Insert));
-        [
-            steps.iter().filter(|step| step.is_inbox_entry()).count(),
-            inserted.filter(|table| self.editable.design.is_outbox(*table)).count(),
-        ]
-    }
-
-    /// True for a service that is nothing but the relay of an outbox.
-    fn is_relay(&self, service: &Block<'_>) -> bool {
-        let mut triggers = service.children.iter();
-        triggers.all(|trigger| self.outbox_of_relay(trigger).is_some())
-    }
-}
-
-/// The changes of the services in the order of the new text, then those of the other declarations.
-pub(crate) fn instructions(before: (&str, &Scenario), after: (&str, &Scenario)) -> Vec<PartChange> {
-    let editables = [before, after].map(|(text, scenario)| Editable::new(text, scenario));
-    let (before, after) = (Version::new(&editables[0]), Version::new(&editables[1]));
-
-    let mut changes = Vec::new();
-    for service in after.editable.declared("service") {
-        changes.extend(service_changes(&before, &after, service));
-    }
-    changes.extend(declarations::changes(&before, &after));
-    changes.retain(|change| !change.instructions.is_empty());
-    changes
-}
-
-fn service_changes(before: &Version<'_>, after: &Version<'_>, service: &Block<'_>) -> Vec<PartChange> {
-    let Some(old_service) = before.service(service.name()) else {
-        return Vec::new();
-    };
-    let mut of_service = declarations::head_change(before, after, old_service, service);
-    let mut of_handlers = Vec::new();
-    for handler in &service.children {
-        let name = HandlerName::of(service, handler);
-        match name.find(before.editable) {
-            Some(old) => {
-                let (had, has) = (before.entries_of(old), after.entries_of(handler));
-                of_handlers.push(PartChange {
-                    handler: Some(name),
-                    gains_inbox: has[0] > had[0],
-                    gains_outbox: has[1] > had[1],
-                    ..PartChange::of_whole(service, handler_change::between(before, old, after, handler))
-                });
+    /// The changed handlers in the order of the text, then the relays, the inbox, the brokers and the settings.
+    pub fn instructions(&self, before: &DesignWords<'_>) -> Vec<Instruction> {
+        let (editable, language) = (&self.editable, self.language);
+        let mut relays = StandardRelay::all(editable);
+        let mut changed = changed_handlers(&before.editable, editable);
+        let mut instructions = Vec::new();
+        let mut skips_known_ids = false;
+        for (name, handler) in &changed {
+            if relays.iter().any(|relay| relay.trigger().line == handler.line) {
+                continue;
             }
-            None => of_service.push(Instruction::Add {
-                line: on_one_line(after.editable, handler),
-                behind: None,
-            }),
+            let earlier = name
+                .find(&before.editable)
+                .map_or_else(Vec::new, |old| code_of(&before.editable, old));
+            let mut writer = StepWriter::new(editable, &relays, earlier, language);
+            instructions.push(Instruction {
+                part: name.service.clone(),
+                handler: Some(name.clone()),
+                text: format!("{}.", capitalised(&writer.handler(handler))),
+            });
+            skips_known_ids |= writer.skips_known_ids;
+        }
+
+        let settings = settings::changed(&before.editable, editable, &relays, language);
+        let is_touched = |line: &Block<'_>| {
+            changed
+                .iter()
+                .any(|(_, handler)| editable.path_to(line.line)[1].line == handler.line)
+        };
+        relays.retain(|relay| is_touched(relay.trigger()) || relay.inserts().iter().any(|insert| is_touched(insert)));
+        instructions.extend(relays::instructions(editable, &before.editable, &relays, language));
+        changed.extend(
+            relays
+                .iter()
+                .filter_map(|relay| Some((HandlerName::at(editable, relay.trigger().line)?, relay.trigger()))),
+        );
+
+        let handlers = Vec::from_iter(changed.iter().map(|(_, handler)| *handler));
+        let stores_event_id = handlers.iter().any(|handler| {
+            let mut steps = handler
+                .descendants()
+                .into_iter()
+                .flat_map(|line| editable.steps_at(line));
+            steps.any(|step: &StepFacts<'_>| steps::stored_id(editable, step).is_some_and(|id| id == "id"))
+        });
+        let inbox = [
+            stores_event_id.then(|| texts::review_inbox_id(language)),
+            skips_known_ids.then(|| texts::review_inbox_known(language)),
+        ];
+        let inbox = Vec::from_iter(inbox.into_iter().flatten()).join(" ");
+        instructions.extend((!inbox.is_empty()).then(|| Instruction::about(texts::review_inbox(language), inbox)));
+        instructions.extend(brokers::instructions(editable, &handlers, language));
+        instructions.extend(settings);
+        instructions
+    }
+
+    /// "Shop, at 1 s: run `save(1001)`", for each request that the design gets.
+    pub fn inputs(&self) -> Vec<String> {
+        let (editable, language) = (&self.editable, self.language);
+        let relays = StandardRelay::all(editable);
+        let mut inputs = Vec::new();
+        for service in editable.declared("service") {
+            for input in service.children.iter().filter(|trigger| trigger.is("at")) {
+                let steps = StepWriter::new(editable, &relays, Vec::new(), language).handler(input);
+                inputs.extend(
+                    steps::times_of(editable, input, language)
+                        .map(|times| format!("{}, {times}: {steps}", service.name())),
+                );
+            }
+        }
+        inputs
+    }
+
+    pub fn storage(&self) -> Storage {
+        Storage::of(&self.editable)
+    }
+
+    pub fn made_edits(&self, before: &DesignWords<'_>) -> Vec<MadeEdit> {
+        made_edits::between(&before.editable, &self.editable)
+    }
+
+    /// The costs that an offer with these edits names.
+    pub fn costs(&self, before: &DesignWords<'_>, edits: &[MadeEdit]) -> Vec<String> {
+        made_edits::costs(&before.editable, &self.editable, edits, self.language)
+    }
+}
+
+/// The triggers and methods that are new, or have other statements than before.
+fn changed_handlers<'d>(before: &Editable<'_>, after: &'d Editable<'d>) -> Vec<(HandlerName, &'d Block<'d>)> {
+    let mut changed = Vec::new();
+    for service in after.declared("service") {
+        for handler in service
+            .children
+            .iter()
+            .filter(|member| !member.is("client") && !member.is("memory"))
+        {
+            let name = HandlerName::of(service, handler);
+            if name
+                .find(before)
+                .is_none_or(|old| code_of(before, old) != code_of(after, handler))
+            {
+                changed.push((name, handler));
+            }
         }
     }
-    let old_handlers = old_service.children.iter();
-    let removed = old_handlers.filter(|old| HandlerName::of(old_service, old).find(after.editable).is_none());
-    of_service.extend(removed.map(|old| Instruction::Remove {
-        line: before.editable.code(&old.words),
-    }));
+    changed
+}
 
-    [vec![PartChange::of_whole(service, of_service)], of_handlers].concat()
+/// The statements of a handler. The clauses of its trigger are settings.
+fn code_of(editable: &Editable<'_>, handler: &Block<'_>) -> Vec<String> {
+    if handler.children.is_empty() {
+        return vec![editable.code(steps::inline_statement(editable, handler))];
+    }
+    let lines = handler.descendants().into_iter().skip(1);
+    lines.map(|line| editable.code(&line.words)).collect()
 }

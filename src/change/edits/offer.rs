@@ -2,6 +2,7 @@
 
 pub(super) mod accepted_failure;
 mod caveat;
+pub(super) mod design_costs;
 pub(super) mod edited_services;
 pub(super) mod regressions;
 pub(super) mod service_cure;
@@ -21,6 +22,7 @@ use crate::judge::describe::reaches_people;
 use crate::judge::verdict::Verdict;
 use crate::search::{Assumption, CrashOutcomes, Doubt, DoubtKind, PointCount};
 use accepted_failure::AcceptedFailure;
+use design_costs::DesignCosts;
 use edited_services::EditedServices;
 use regressions::Regression;
 use service_cure::PartialResult;
@@ -83,15 +85,8 @@ pub struct Offer {
     pub(super) answers_shown_failure: bool,
     pub(super) setting: Option<ChangedSetting>,
     pub(super) slow_lock: Option<SlowLock>,
-    /// The field that a new inbox takes for the id, if the message has none.
-    pub(super) borrowed_id: Option<Name>,
-    /// The outside party or service that a new relay calls.
-    pub(super) relayed_call: Option<Name>,
-    /// An edit trades losses for repetitions, and a promise hides them.
-    pub(super) may_repeat: bool,
+    pub(super) design_costs: DesignCosts,
     pub(super) regressions: Vec<Regression>,
-    /// A new transaction spans a loop that writes.
-    pub(super) shares_transaction: bool,
     /// Those of the offered text.
     pub(crate) doubts: Vec<Doubt>,
     /// Names of the rules of clients that the offered text rests on.
@@ -135,7 +130,7 @@ impl Offer {
         offer.set_checked(true);
         offer
             .remaining
-            .retain(|caveat| !matches!(caveat, Caveat::CrashPoints { .. } | Caveat::RepeatsInQueue(_)));
+            .retain(|caveat| !matches!(caveat, Caveat::CrashPoints { .. }));
         offer
     }
 
@@ -374,25 +369,8 @@ impl Offer {
                     .map(|regression| regression.sentence_with_lines(language)),
             )
             .chain(costs)
-            .chain(
-                self.shares_transaction
-                    .then(|| texts::offer_shared_transaction(language).to_owned()),
-            )
-            .chain(
-                self.may_repeat
-                    .then(|| texts::offer_allowed_repeats(language).to_owned()),
-            )
             .chain(self.slow_lock.iter().map(|lock| lock.sentence(language)))
-            .chain(
-                self.borrowed_id
-                    .iter()
-                    .map(|field| texts::offer_borrowed_id(language, field)),
-            )
-            .chain(
-                self.relayed_call
-                    .iter()
-                    .map(|party| texts::offer_relayed_call(language, party)),
-            )
+            .chain(self.design_costs.sentences(language))
             .chain(self.doubts.iter().map(|doubt| match doubt.kind {
                 DoubtKind::Difference => texts::offer_difference(language, &doubt.sentence(language)),
                 _ => doubt.sentence(language).to_owned(),

@@ -6,11 +6,15 @@
 //! | module | job |
 //! |---|---|
 //! | `rows` | the columns, inserts and routes for some requests |
+//! | `items` | the item that a request is about, whose later rows wait if it fails |
+//! | `declines` | a call that can be declined, which takes the rest of its handler along |
 //! | `placing` | the place of each insert in its handler |
 //! | `new`, `joining` | the table and the relay: new ones, or those that are there |
 //! | `waiting` | the `waiting in` lines of the promises |
 //! | `leaving` | the way back |
 
+mod declines;
+mod items;
 mod joining;
 mod leaving;
 mod new;
@@ -18,18 +22,20 @@ mod placing;
 mod rows;
 mod waiting;
 
+pub(super) use declines::with_decline_stored;
 pub(super) use leaving::sent_directly;
+pub(super) use new::{mark, poll};
 
 use super::reading::editable::Editable;
 use super::reading::handler::Handler;
 use super::reading::outbox::{Outbox, is_on_way_of, outboxes};
-use super::reading::relay::Relay;
+use super::reading::relay::{Relay, relays};
 use super::reading::requests::{calls_service, is_one_way_call, target};
 use super::reading::words::does;
 use super::writing::one_transaction::enclosed;
 use crate::base::sorting::SharedSort;
-use crate::language::is_valid;
-use crate::language::outline::Block;
+use crate::language::outline::{Block, Body, Splice};
+use crate::language::{is_valid, parse_if_valid};
 use crate::model::program::design::{BlockFacts, StepFacts};
 use rows::Rows;
 
@@ -94,7 +100,27 @@ pub(super) fn stored<'d>(
     stored_in_transaction(editable, requests).or_else(|| stored_with_all_work(editable, trigger, requests))
 }
 
-/// The same, after all the work of the trigger has got one transaction.
+/// Lets the requests that an addition has brought join the outbox of their database. `None` if there is none to join.
+pub(super) fn with_new_requests_stored(earlier: &str, text: &str) -> Option<String> {
+    let scenario = parse_if_valid(text)?;
+    let editable = Editable::new(text, &scenario);
+    let relays = relays(&editable);
+    let stored_of = |trigger| {
+        let mut requests = direct_requests(&editable, &relays, trigger);
+        requests.retain(|request| !earlier.contains(&editable.code(&request.words)));
+        let database = editable.database_at(editable.first_write(trigger)?)?;
+        if requests.is_empty() || outboxes_in(&editable, database).is_empty() {
+            return None;
+        }
+        stored(&editable, trigger, &requests)
+    };
+    let joined = editable.triggers().find_map(stored_of)?;
+    // A relay that cannot take a further route would get a second outbox beside it.
+    let has_same_services = parse_if_valid(&joined)?.program.services.len() == scenario.program.services.len();
+    has_same_services.then_some(joined)
+}
+
+/// As [`stored`], after all the work of the trigger has got one transaction.
 pub(super) fn stored_with_all_work<'d>(
     editable: &'d Editable<'d>,
     trigger: &'d Block<'d>,
@@ -112,33 +138,58 @@ pub(super) fn stored_with_all_work<'d>(
 
 fn stored_in_transaction<'d>(editable: &'d Editable<'d>, requests: &[&'d Block<'d>]) -> Option<String> {
     let bodies = editable.bodies();
-    let (service, owner) = match editable.path_to(requests.first()?.line)[..] {
-        [service, .., owner, _] => (service, owner),
-        _ => return None,
-    };
-    let database = editable.database_of_work(bodies.iter().find(|body| body.owner.line == owner.line)?)?;
+    let owner = editable.path_to(requests.first()?.line).into_iter().nth_back(1)?;
+    let body = bodies.iter().find(|body| body.owner.line == owner.line)?;
+    let database = editable.database_of_work(body)?;
     let places = placing::places(editable, &bodies, database, requests)?;
-
     let text_with = |outbox: Option<&Outbox<'d>>| {
-        let name = outbox.map_or_else(
-            || editable.free_table(places[0].body, database, "outbox"),
-            |outbox| outbox.table.name(),
-        );
-        let rows = Rows::of(editable, (&name, outbox), requests)?;
-        let mut splices = placing::with_inserts(editable, &places, &rows)?;
-        splices.extend(match outbox {
-            Some(outbox) => joining::extended(editable, &bodies, outbox, &rows)?,
-            None => new::outbox_and_relay(editable, (service, database), &rows),
-        });
-        // The condition of a promise may use a field that these requests lack.
-        let waiting = waiting::new_lines(editable, database, &rows);
-        let versions = [[splices.clone(), waiting].concat(), splices];
-        versions
-            .into_iter()
-            .map(|splices| editable.spliced(splices))
-            .find(|text| is_valid(text))
+        let rows = Rows::of(
+            editable,
+            (&table_name(editable, (body, database), outbox), outbox),
+            requests,
+        )?;
+        let inserts = placing::with_inserts(editable, &places, &rows)?;
+        with_table_and_relay(editable, (body, database), outbox, &rows, inserts)
     };
+    outboxes_in(editable, database)
+        .iter()
+        .map(Some)
+        .chain([None])
+        .find_map(text_with)
+}
+
+fn outboxes_in<'d>(editable: &'d Editable<'d>, database: &Block<'_>) -> Vec<Outbox<'d>> {
     let mut present = outboxes(editable);
     present.retain(|outbox| outbox.table.database.line == database.line);
-    present.iter().map(Some).chain([None]).find_map(text_with)
+    present
+}
+
+fn table_name(
+    editable: &Editable<'_>,
+    (body, database): (&Body<'_>, &Block<'_>),
+    outbox: Option<&Outbox<'_>>,
+) -> String {
+    outbox.map_or_else(
+        || editable.free_table(body, database, "outbox"),
+        |outbox| outbox.table.name(),
+    )
+}
+
+/// Completes the changes of a handler with those of the outbox that is there, or with a new one.
+fn with_table_and_relay<'d>(
+    editable: &'d Editable<'d>,
+    (body, database): (&Body<'_>, &Block<'_>),
+    outbox: Option<&Outbox<'d>>,
+    rows: &Rows<'d>,
+    mut splices: Vec<Splice>,
+) -> Option<String> {
+    splices.extend(match outbox {
+        Some(outbox) => joining::extended(editable, &editable.bodies(), outbox, rows)?,
+        None => new::outbox_and_relay(editable, (body.service, database), rows),
+    });
+    // The condition of a promise may use a field that these requests lack.
+    let waiting = waiting::new_lines(editable, database, rows);
+    let versions = [[splices.clone(), waiting].concat(), splices];
+    let mut texts = versions.into_iter().map(|splices| editable.spliced(splices));
+    texts.find(|text| is_valid(text))
 }

@@ -43,7 +43,7 @@ const MISSING: &[FindingKind] = &[Lost, Stuck, WrongValue];
 const GIVEN_UP: &[FindingKind] = &[Lost, Stuck, DeadLettered];
 
 /// Edits that an offer can name, in its order.
-pub static EDITS: [Edit; 49] = [
+pub static EDITS: [Edit; 48] = [
     Edit::new("outbox", switched::outbox)
         .against(&[Phantom, Lost, Stuck, WrongValue])
         .with_traits(&[AddsRelay, MayRepeat])
@@ -117,9 +117,6 @@ pub static EDITS: [Edit; 49] = [
         .against(&[Duplicate])
         .in_role(EditRole::AtMostOnce)
         .moving(&[Mark]),
-    Edit::new("receiver-inbox", promises::receiver_with_inbox)
-        .against(&[Duplicate])
-        .in_role(EditRole::Receiver),
     Edit::new("start-at-beginning", clients::start_at_beginning).against(MISSING),
     Edit::new("read-committed", clients::read_committed).against(&[Phantom, Duplicate, WrongValue]),
     Edit::new("idempotent-producer", clients::idempotent_producer).against(&[Duplicate, WrongValue, OutOfOrder]),
@@ -200,6 +197,10 @@ pub(super) fn edit_named(name: &str) -> Option<&'static Edit> {
 
 /// "outbox + inbox".
 pub(super) fn joined_names(names: &[&str], language: Language) -> String {
-    let names = names.iter().map(|name| texts::repair_rule(language, name));
-    names.collect::<Vec<_>>().join(" + ")
+    // An edit can be made in several places.
+    let first_uses = names
+        .iter()
+        .enumerate()
+        .filter(|(at, name)| !names[..*at].contains(name));
+    Vec::from_iter(first_uses.map(|(_, name)| texts::repair_rule(language, name))).join(" + ")
 }

@@ -1,27 +1,26 @@
-//! The comment on a design of one's own: how it fails, what to change, how to test that, and what the result rests on.
+//! The comment on a design of one's own. It says only what was checked.
 //!
-//! It compares the design with an [`EarlierDesign`], if there is one. The page and the command line write the same review.
+//! Its order: result and scope, promises, failures with their cures, what to change, costs, assumptions; then the folds with the SQL
+//! and the tests; and the link. The page and the command line write the same review.
 
+mod checks;
 mod conditions;
 mod cures;
 mod design;
 mod failures;
+mod length;
 mod sql;
-mod steps;
 mod test_plan;
 
-pub use design::EarlierDesign;
+pub use checks::ReviewChecks;
 
 use super::document::{self, Part, Sentence};
 use super::{AnswerTask, CommentLink, sign, with_only_crash};
 use crate::base::texts::{self, Language};
-use crate::catalog::scenarios;
-use crate::change::edits::instructions::{PartChange, instructions, storage};
+use crate::change::edits::instructions::{DesignWords, Instruction, MadeEdit};
 use crate::change::edits::{DiffLine, Offer};
 use crate::export::link::{self, BEFORE_MARK, LinkError, PlayHead, SharedComparison, SharedScenario, SharedView};
 use crate::judge::load;
-use crate::language::fault_lines::design_lines;
-use crate::language::outline::without_comments;
 use crate::language::without_secrets;
 use crate::model::draft::Draft;
 use crate::model::program::Scenario;
@@ -29,6 +28,7 @@ use crate::search::failed_trial;
 use cures::Cures;
 use design::CheckedDesign;
 use failures::Failure;
+use length::Section;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Review {
@@ -39,27 +39,21 @@ pub struct Review {
 impl Review {
     /// False for a story, and for a run that came as a link: they get the short comment.
     pub(crate) fn is_for(text: &str, scenario: &Scenario, is_linked: bool) -> bool {
-        let preset = scenarios::find(&scenario.id);
-        let is_story = preset.is_some_and(|preset| design_lines(preset.text) == design_lines(text));
         let is_shared_run = is_linked && !scenario.faults.is_empty();
-        !is_story && !is_shared_run
+        !load::is_preset(text, scenario) && !is_shared_run
     }
 
-    /// The task and the check of the earlier design must have ended. `link_to` completes the part of an address behind `#`.
+    /// The task and the checks must have ended. `link_to` completes the part of an address behind `#`.
     pub fn new(
         task: &AnswerTask,
-        earlier: Option<&EarlierDesign>,
+        checks: &ReviewChecks,
         link_to: &dyn Fn(&str) -> CommentLink,
         language: Language,
     ) -> Review {
-        let writer = ReviewWriter {
-            task,
-            now: CheckedDesign::of_task(task),
-            before: earlier.map(EarlierDesign::checked),
-            language,
-        };
-        let mut parts = writer.parts();
-        parts.extend(writer.link(link_to));
+        let writer = ReviewWriter::new(task, checks, language);
+        let mut sections = writer.sections();
+        sections.push(Section::open(writer.link(link_to)));
+        let parts = length::fitted(sections, language);
         Review {
             markdown: document::markdown(&parts, language),
             parts,
@@ -69,61 +63,94 @@ impl Review {
 
 struct ReviewWriter<'a> {
     task: &'a AnswerTask,
+    checks: &'a ReviewChecks,
     now: CheckedDesign<'a>,
     before: Option<CheckedDesign<'a>>,
+    /// The failures of the design as it is now.
+    left: Vec<Failure>,
+    /// Those of the earlier design.
+    earlier: Vec<Failure>,
     language: Language,
 }
 
-impl ReviewWriter<'_> {
-    fn parts(&self) -> Vec<Part> {
-        let (now, language) = (&self.now, self.language);
-        let left = failures::of(now, language);
-        let mut mended = self
-            .before
-            .iter()
-            .flat_map(|before| failures::of(before, language))
-            .collect::<Vec<_>>();
-        mended.retain(|failure| left.iter().all(|other| !other.is_like(failure)));
-        let changes = self.before.as_ref().map_or_else(Vec::new, |before| {
-            instructions((before.text, before.scenario), (now.text, now.scenario))
-        });
-        // A design that fails, and that nobody has begun to repair, is not to be deployed.
-        let is_unrepaired = self.before.is_none() && !left.is_empty();
-        let tables = match is_unrepaired {
-            true => Vec::new(),
-            false => storage(now.text, now.scenario),
-        };
-
-        let mut parts = vec![self.head()];
-        if left.is_empty() && !now.verdict().is_healthy() {
-            parts.push(Part::text(self.task.answer.sentence(language)));
+impl<'a> ReviewWriter<'a> {
+    fn new(task: &'a AnswerTask, checks: &'a ReviewChecks, language: Language) -> ReviewWriter<'a> {
+        let (now, before) = (CheckedDesign::of_task(task), checks.earlier());
+        ReviewWriter {
+            task,
+            checks,
+            left: failures::of(&now, language),
+            earlier: before
+                .as_ref()
+                .map_or_else(Vec::new, |before| failures::of(before, language)),
+            now,
+            before,
+            language,
         }
-        parts.extend(self.table(&mended, &changes, &left));
-        parts.extend(self.offer());
-        parts.extend(steps::parts(&changes, &tables, language));
-        parts.extend(conditions::parts(self.task, self.before.as_ref(), now, language));
-        parts.extend(sql::part(&tables, language));
-        if let Some(before) = &self.before {
-            parts.extend(test_plan::part(&mended, before, now, &tables, language));
-        }
-        if !changes.is_empty() {
-            parts.push(design_text(now.text, !tables.is_empty(), language));
-        }
-        parts.extend(conditions::simulation_notes(&self.task.answer, language));
-        parts
     }
 
-    /// "✓ Healthy · Orders. Before: Lost, 4 of 5 crash points hold. After the change: 9 of 9 crash points hold."
+    fn sections(&self) -> Vec<Section> {
+        let (now, language) = (&self.now, self.language);
+        let words = DesignWords::new(now.text, now.scenario, language);
+        let earlier_words =
+            (self.before.as_ref()).map(|before| DesignWords::new(before.text, before.scenario, language));
+        let edits = earlier_words
+            .as_ref()
+            .map_or_else(Vec::new, |before| words.made_edits(before));
+        let mended = failures::mended(&self.earlier, &self.left);
+
+        let mut head = vec![self.head()];
+        if self.left.is_empty() && !now.verdict().is_healthy() {
+            head.push(Part::text(self.task.answer.sentence(language)));
+        }
+        let mut sections = vec![
+            Section::open(head),
+            Section::list(texts::review_promises(language), words.promises()).folded_as(2),
+            Section::titled(texts::review_failures(language), self.table(&words, &mended, &edits)).folded_as(3),
+            Section::open(self.offer()),
+        ];
+        let mut risks = Vec::new();
+        if let Some(before) = &earlier_words {
+            let instructions = words.instructions(before).into_iter();
+            let (harmful, advised) = instructions.partition(|instruction| self.does_harm(instruction, &mended));
+            sections.extend([
+                Section::titled(texts::review_harmful(language), list(harmful, language)).folded_as(5),
+                Section::titled(texts::review_changes(language), list(advised, language)).folded_as(4),
+                Section::list(texts::review_costs(language), words.costs(before, &edits)).folded_as(1),
+            ]);
+            risks = words.accepted_risks(before);
+        }
+        let conditions = conditions::sentences(self.task, now, self.checks, language);
+        sections.push(Section::list(texts::review_rests_on(language), [risks, conditions].concat()).folded_as(6));
+
+        // A design that fails, and in which nothing is mended, is not to be deployed.
+        let storage = (self.left.is_empty() || !mended.is_empty()).then(|| words.storage());
+        let storage = storage.unwrap_or_default();
+        let tests = (self.before.as_ref())
+            .and_then(|before| test_plan::part(&mended, (before, now), (&words, &storage), language));
+        let folds = [
+            sql::part(&storage, language),
+            tests,
+            conditions::simulation_notes(&self.task.answer, language),
+        ];
+        sections.push(Section::open(folds.into_iter().flatten().collect()));
+        sections
+    }
+
+    /// "✓ Healthy · Orders. Before: Lost, 4 of 5 crash points hold. After the change: All 9 crash points hold, and 52 other faults, …"
     fn head(&self) -> Part {
         let (now, language) = (&self.now, self.language);
         let title = self.task.answer.title(language);
-        let counts = now.counts(language);
+        let scope = now.result.as_ref().and_then(|result| result.scope_sentence(language));
+        let result = scope
+            .filter(|_| self.left.is_empty())
+            .unwrap_or_else(|| format!("{}.", now.counts(language)));
         let text = match &self.before {
             Some(before) => {
                 let (earlier, word) = (before.counts(language), before.word(language));
-                texts::review_head_changed(language, &earlier, &counts, &title, &word)
+                texts::review_head_changed(language, &earlier, &result, &title, &word)
             }
-            None => texts::review_head(language, &counts, &title),
+            None => format!("{title}: {result}"),
         };
         let draft = self
             .task
@@ -134,7 +161,18 @@ impl ReviewWriter<'_> {
         Part::Paragraph(Sentence::led(lead, format!(" · {text}")))
     }
 
-    fn table(&self, mended: &[Failure], changes: &[PartChange], left: &[Failure]) -> Option<Part> {
+    /// True for a failure that the change has brought.
+    fn is_new(&self, failure: &Failure) -> bool {
+        self.before.is_some() && self.earlier.iter().all(|earlier| !earlier.is_like(failure))
+    }
+
+    /// A change that brings a failure and mends none is harmful as a whole. Else only that of the handler in which the failure begins is.
+    fn does_harm(&self, instruction: &Instruction, mended: &[Failure]) -> bool {
+        let mut new = self.left.iter().filter(|failure| self.is_new(failure));
+        new.any(|failure| mended.is_empty() || instruction.handler.is_some() && failure.handler == instruction.handler)
+    }
+
+    fn table(&self, words: &DesignWords<'_>, mended: &[Failure], edits: &[MadeEdit]) -> Option<Part> {
         let (now, language) = (&self.now, self.language);
         let heads = [
             texts::review_service(language),
@@ -142,35 +180,37 @@ impl ReviewWriter<'_> {
             texts::review_harm(language),
             texts::review_cure(language),
         ];
-        let row = |failure: &Failure, cure: String| {
-            let service = failure.service.clone().unwrap_or_else(|| "–".to_owned());
-            vec![service, failure.fault(language), failure.harm.clone(), cure]
-        };
-        let mut rows = vec![heads.map(str::to_owned).to_vec()];
+        let all = failures::with_each_harm_once([&self.left, mended].concat());
+        let (left, mended) = all.split_at(self.left.len());
+        let mut cures = Vec::new();
 
         let offered = self
             .best_offer()
             .and_then(|offer| Some((offer, load::read(&offer.text).ok()?)));
-        let offered_changes = offered.as_ref().map_or_else(Vec::new, |(offer, scenario)| {
-            instructions((now.text, now.scenario), (&offer.text, scenario))
+        let offered_edits = offered.as_ref().map_or_else(Vec::new, |(offer, scenario)| {
+            DesignWords::new(&offer.text, scenario, language).made_edits(words)
         });
         for failure in left {
-            let cure = offered
-                .as_ref()
-                .and_then(|(offer, scenario)| Cures::new(&offered_changes, scenario).offered(failure, offer, language));
+            let cure = offered.as_ref().and_then(|(offer, scenario)| {
+                Cures::new(&offered_edits, (now.scenario, scenario)).offered(failure, offer, language)
+            });
             let cure = cure.unwrap_or_else(|| texts::review_no_cure(language).to_owned());
-            let is_changed = self.before.is_some();
-            rows.push(row(
-                failure,
-                if is_changed {
-                    texts::review_still_open(language, &cure)
-                } else {
-                    cure
-                },
-            ));
+            cures.push(match &self.before {
+                Some(_) if self.is_new(failure) => texts::review_new_failure(language, &cure),
+                Some(_) => texts::review_still_open(language, &cure),
+                None => cure,
+            });
         }
-        let cures = Cures::new(changes, now.scenario);
-        rows.extend(mended.iter().map(|failure| row(failure, cures.made(failure, language))));
+        if let Some(before) = &self.before {
+            let made = Cures::new(edits, (before.scenario, now.scenario));
+            cures.extend(mended.iter().map(|failure| made.made(failure, language)));
+        }
+
+        let mut rows = vec![heads.map(str::to_owned).to_vec()];
+        for (failure, cure) in all.iter().zip(cures) {
+            let service = failure.service.clone().unwrap_or_else(|| "–".to_owned());
+            rows.push(vec![service, failure.fault(language), failure.harm(language), cure]);
+        }
         (rows.len() > 1).then_some(Part::Table(rows))
     }
 
@@ -252,11 +292,18 @@ impl ReviewWriter<'_> {
     }
 }
 
-fn design_text(text: &str, has_sql: bool, language: Language) -> Part {
-    let code = without_comments(&without_secrets(&with_only_crash(text, None)));
-    let mut parts = Vec::from_iter(has_sql.then(|| Part::text(texts::review_design_note(language))));
-    parts.push(Part::Code { notation: "", code });
-    Part::Folded(texts::review_design_now(language).to_owned(), parts)
+/// "**Billing**, on a message from `placed`: Begin a transaction; …"
+fn list(instructions: Vec<Instruction>, language: Language) -> Option<Part> {
+    let item = |instruction: Instruction| {
+        let handler = instruction
+            .handler
+            .map(|handler| format!(", {}", handler.words(language)));
+        Sentence::led(
+            instruction.part,
+            format!("{}: {}", handler.unwrap_or_default(), instruction.text),
+        )
+    };
+    (!instructions.is_empty()).then(|| Part::List(instructions.into_iter().map(item).collect()))
 }
 
 fn diff(difference: &[DiffLine]) -> Part {

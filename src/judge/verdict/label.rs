@@ -113,7 +113,7 @@ fn begins_with_word(key: &str, word: &str) -> bool {
     first.eq_ignore_ascii_case(word) && rest.starts_with(|next: char| !next.is_alphabetic())
 }
 
-pub(super) fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {
+pub(crate) fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {
     let relation = origin(program, relation);
     sure_noun(program, relation, language)
         .unwrap_or_else(|| texts::entry_noun(language, nouns::kind(relation)).to_owned())
@@ -218,7 +218,7 @@ pub(super) fn number_in(program: &Program, count: usize, relation: Relation, lan
 }
 
 /// Returns an entry of a relation as the object of a sentence: "the event", "the call to bank".
-pub(super) fn the_entry(program: &Program, relation: Relation, language: Language) -> String {
+pub(crate) fn the_entry(program: &Program, relation: Relation, language: Language) -> String {
     let name = program.short_relation_name(relation);
     match (relation, nouns::noun(program, relation, language)) {
         (Relation::Changes { .. }, _) => texts::the_entry(language, "changes", &name),

@@ -137,7 +137,7 @@ fn outside_common(one: &[&str], other: &[&str]) -> (Vec<usize>, Vec<usize>) {
 }
 
 /// Returns a text without its comment lines, and without the marks that switches leave behind a line.
-pub(crate) fn without_comments(text: &str) -> String {
+fn without_comments(text: &str) -> String {
     let code = text.lines().filter(|line| !line.trim_start().starts_with("--"));
     code.flat_map(|line| [line.split_once("  -- [").map_or(line, |(code, _)| code), "\n"])
         .collect()

@@ -8,7 +8,7 @@
 //! | counted | a table whose rows a promise counts. It has business data, and is no inbox or outbox |
 //! | inbox | a table in which each handler that writes it learns whether it has seen its message before |
 //! | relay | a block that reads the rows of a table, and sends their fields |
-//! | outbox | a table that a relay empties on its own, where that relay writes no counted table |
+//! | outbox | a table that a relay empties on its own, where that relay writes to a counted table only the answer to a call |
 //! | worker | a service that gets all its work from tables |
 //! | status | a column whose written texts the steps set and ask for |
 //! | only written | a table whose rows decide nothing, such as an audit log |
@@ -73,7 +73,10 @@ impl<'p> Design<'p> {
             return None;
         }
         let table = block.relay()?.table;
-        let writes_business_data = block.targets().any(|target| self.is_counted(target));
+        let own_work = block.steps.iter().filter(|step| !block.records_answer(step, table));
+        let writes_business_data = own_work
+            .flat_map(StepFacts::targets)
+            .any(|target| self.is_counted(target));
         let is_filled = self.steps().any(|step| step.inserts_into(table));
         (is_filled && !writes_business_data && !self.is_counted(table)).then_some(table)
     }

@@ -20,6 +20,9 @@
 //!   limit lease 12h                     the longest time that the product accepts
 //!   caveat lease                        a note states the rule if the text meets this clause; see `settings::caveats`
 //!
+//! advice sending https://…              how a team sends on this product; then `advice receiving`, how it acknowledges and fails
+//!   en …
+//!
 //! unsupported lease, extend https://…   clauses without effect, and why
 //!   en …
 //! ```
@@ -70,7 +73,7 @@ pub struct Product {
 }
 
 /// A rule in a sentence, and the page of the product's documentation that states it.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct DocumentedRule {
     /// By language code, English first.
     pub sentences: &'static [(&'static str, &'static str)],
@@ -114,6 +117,8 @@ pub struct ProductDetails {
     pub scenarios: &'static [&'static [&'static str]],
     /// Rules that a result states if it rests on the absence of the clause.
     pub(crate) caveats: &'static [(Clause, DocumentedRule)],
+    /// For a review: how to send, and how to acknowledge and fail, so that the product does what a run does.
+    pub advice: [DocumentedRule; 2],
     pub(crate) requests: ClientRules,
     pub(crate) queue: QueueSettings,
     pub(crate) broker: BrokerSettings,

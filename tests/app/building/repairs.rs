@@ -91,8 +91,29 @@ fn repair_rounds(model: &mut Model, additions: usize) -> Result<usize, String> {
         () if weakened.any(|line| !line.starts_with("promise at least one mail")) => Err("a weaker promise".to_owned()),
         () if promises(text) != promises(&start) => Err("another number of promises".to_owned()),
         () if databases.any(|lines| lines.matches("table outbox").count() > 1) => Err("a second outbox".to_owned()),
-        () => Ok(taken.len()),
+        () => held_up_by_other_item(text).map_or(Ok(taken.len()), Err),
     }
+}
+
+/// Lets each provider refuse the first order for good. A further order must then get as far as it does otherwise.
+fn held_up_by_other_item(repaired: &str) -> Option<String> {
+    let text = repaired.replacen("  handle save(", "  at 3s save(1009)\n  handle save(", 1);
+    assert_ne!(text, repaired);
+    let entries_of_further_order = |text: &str| {
+        let scenario = parse(text).expect("a valid text");
+        let (end, _) = end_of(&scenario.program, &[], EVENTS_MAX);
+        let counted = scenario.promises.iter().flat_map(|promise| promise.relations());
+        let rows = counted.flat_map(|relation| end.facts(relation).iter().map(|fact| fact.row.clone()));
+        rows.filter(|row| row.values().iter().any(|value| value.to_string() == "1009"))
+            .count()
+    };
+    let usual = entries_of_further_order(&text);
+    let mut parties = text.lines().filter(|line| line.starts_with("outside "));
+    let blocking = parties.find(|party| {
+        let refusing = text.replace(party, &format!("{party} refuses if order_id = 1001"));
+        entries_of_further_order(&refusing) != usual
+    })?;
+    Some(format!("a refusal by `{blocking}` holds up another order"))
 }
 
 fn flaw(seed: u64) -> Option<String> {
@@ -171,6 +192,24 @@ fn repaired_systems_end_green_with_brokers_that_store_messages() {
         }
     }
     assert_eq!(flaws.join("\n"), "");
+}
+
+#[test]
+fn an_addition_joins_the_outbox_that_is_there() {
+    let mut model = template(0);
+    let queue = add(&mut model, "service:Shop", "event");
+    add(&mut model, &queue, "consumer");
+    add(&mut model, "service:Warehouse", "provider");
+    click(&mut model, MenuMessage::Close);
+    repaired(&mut model, 1).expect("green");
+
+    add(&mut model, "service:Warehouse", "refusal");
+    click(&mut model, MenuMessage::Close);
+    assert_has_lines(
+        &model,
+        "    if m.order_id = 1002\n      insert into outbox (target, item_key, id, order_id) values ('refusals', ",
+    );
+    assert!(is_green(&mut model), "{}", model.session.text);
 }
 
 #[test]

@@ -274,13 +274,12 @@ fn steps_lead_from_the_dual_write_to_the_outbox_and_on_to_the_inbox() {
             "Mends Shop. Relay can still send a message to events twice.",
             "Nothing is lost now, but 1 crash point sends twice.",
             "It can end as “Duplicate” under other faults: lose request, lose reply, refuse request, other party down, connection cut.",
-            "In general: If the request cannot be stored, the work is rolled back with it. The relay sends later than the original, so other messages can come first. After a crash or a failure it sends a row again, and a row that always fails holds up the later ones."
+            "In general: The work fails if its row cannot be stored. The relay sends later, so other messages can come first, and it can send a row again. A row that always fails holds up later ones."
         ]
     );
     assert_eq!(offers[0].counts(Language::En), "4 of 5 → 7 of 8");
     let (next, _) = searched(&offers[0].text);
-    assert_eq!(names(&next)[0], "step receiver-inbox");
-    assert_eq!(next[0].remaining[0], Caveat::RepeatsInQueue(1));
+    assert_eq!(names(&next), ["sibling O10", "choice perhaps-twice"]);
     assert!(check(&next[0].text).finish().holds());
 }
 

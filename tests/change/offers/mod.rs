@@ -3,6 +3,7 @@
 mod choices;
 mod costs;
 mod cures;
+mod declines;
 mod doubted;
 mod harms;
 mod keys;

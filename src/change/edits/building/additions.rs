@@ -3,6 +3,7 @@
 use super::draft::{Draft, Proposal};
 use super::fault_free::{broken_without_faults, kept};
 use super::proposals;
+use crate::change::edits::outbox::with_new_requests_stored;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::writing::stated_results;
 use crate::model::program::Scenario;
@@ -94,7 +95,9 @@ impl Additions {
             return;
         };
         let proposal = &mut self.proposals[number];
-        match kept(&proposal.drafts[0].text, broken_before) {
+        let direct = &proposal.drafts[0].text;
+        let joined = with_new_requests_stored(&self.text, direct).and_then(|text| kept(&text, broken_before));
+        match joined.or_else(|| kept(direct, broken_before)) {
             Some(text) => (proposal.drafts[0].text, proposal.is_checked) = (text, true),
             None => {
                 proposal.drafts.remove(0);

@@ -8,7 +8,7 @@ use super::refusal::Refusal;
 use super::{names, topics};
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::switches::{self, SwitchKind};
-use crate::change::edits::writing::declaring::{MESSAGE, NewReceiver};
+use crate::change::edits::writing::declaring::{MESSAGE, new_service};
 use crate::language::edit::insert_promise;
 use crate::language::outline::{Block, Outline, Word, Words};
 use crate::model::program::part::Part;
@@ -169,14 +169,11 @@ fn with_consumer(
     replaced: Option<&Block<'_>>,
 ) -> Option<Draft> {
     let database = names::database_of(editable, service);
-    let receiver = NewReceiver {
-        service,
-        database: &database,
-        tables: &[&key.table(table)],
-        queue,
-        pass: &[&key.insert(table, value), &format!("ack {MESSAGE}")],
-    };
-    let splices = receiver.splices(editable)?;
+    let trigger = format!(
+        "receive {queue} as {MESSAGE}\n  {}\n  ack {MESSAGE}",
+        key.insert(table, value)
+    );
+    let splices = new_service(editable, service, (&database, &[&key.table(table)]), &trigger)?;
     let promise = key.promise(&format!("{database}.{table}"));
     let text = match replaced {
         Some(replaced) => editable.spliced([splices, with_head(editable, replaced, promise)].concat()),

@@ -151,7 +151,7 @@ impl Proposal {
         self.rows().any(|edit| edit.role == role)
     }
 
-    /// True if it changes only the user's system: no assumption, no accepted loss and no new receiver.
+    /// True if it changes only the user's system: no assumption and no accepted loss.
     pub fn is_internal(&self) -> bool {
         self.rows().all(|edit| edit.role == EditRole::Own)
     }

@@ -175,13 +175,6 @@ impl Swept {
         self.ways.iter().map(|way| way.how()).chain(written).inserted()
     }
 
-    /// The number of crash points with a duplicate that an edited design no longer counts.
-    pub fn duplicates_ended_by(&self, edited: &Swept) -> usize {
-        let duplicates = self.broken.iter().map(|promise| (*promise, FindingKind::Duplicate));
-        let ended = duplicates.filter(|how| !edited.ways.has(*how));
-        ended.map(|how| self.ways.points_with(how)).max().unwrap_or(0)
-    }
-
     pub fn holds(&self) -> bool {
         self.worst().is_healthy() && self.doubted.is_empty()
     }

@@ -1,5 +1,6 @@
 //! Names a handler so that it is found in another version of the text.
 
+use crate::base::texts::{self, Language};
 use crate::change::edits::reading::words::name;
 use crate::language::outline::{Block, Outline};
 
@@ -33,6 +34,11 @@ impl HandlerName {
         let has_line = |block: &&Block<'_>| (block.line..=block.last_line).contains(&line);
         let service = outline.declared("service").find(has_line)?;
         Some(HandlerName::of(service, service.children.iter().find(has_line)?))
+    }
+
+    /// "on a message from `placed`", "in `save`".
+    pub fn words(&self, language: Language) -> String {
+        texts::review_handler(language, &self.kind, &self.subject).to_string()
     }
 
     pub fn find<'o>(&self, outline: &'o Outline<'_>) -> Option<&'o Block<'o>> {

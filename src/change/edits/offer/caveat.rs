@@ -30,8 +30,6 @@ pub enum Caveat {
     OtherFaults(FindingKind, Vec<FaultFilter>),
     /// Empty if no fault is needed.
     NewDeadLetters(Vec<FaultFilter>),
-    /// The promise is about the receiver now; its queue still gets a message twice at this number of crash points.
-    RepeatsInQueue(usize),
     /// A transaction now stays open during a call of this outside party or service.
     CallInTransaction(Name),
     /// The new value of a number holds, and a nearer one may hold, too. The *border* is the last value that holds.
@@ -45,7 +43,6 @@ impl Caveat {
         match self {
             Caveat::OtherFaults(kind, _) => matches!(kind, FindingKind::Lost | FindingKind::Phantom),
             Caveat::WeakerPromise
-            | Caveat::RepeatsInQueue(_)
             | Caveat::NewDeadLetters(_)
             | Caveat::LongerFaults
             | Caveat::OwnFaults(_)
@@ -95,7 +92,6 @@ impl Caveat {
                 texts::offer_dead_letter_without_fault(language).to_owned()
             }
             Caveat::NewDeadLetters(faults) => texts::offer_new_dead_letters(language, &listed(faults)),
-            Caveat::RepeatsInQueue(points) => texts::offer_repeats_in_queue(language, points),
             Caveat::CallInTransaction(party) => texts::offer_call_in_transaction(language, party),
             Caveat::NoExactBorder => texts::offer_no_exact_border(language).to_owned(),
             Caveat::LongerFaults => texts::offer_longer_faults(language).to_owned(),

@@ -33,16 +33,19 @@ pub(in crate::change::edits) fn sent_directly<'d>(
     Some(removal.text(splices))
 }
 
-/// `None` if the block makes such a request already, and has stored it only for a second attempt.
+/// `None` if the block makes such a request already, and has stored it only for a second attempt; or if the relay deals with a decline.
 fn requests<'d>(editable: &'d Editable<'d>, outbox: &Outbox<'d>, insert: &'d Block<'d>) -> Option<String> {
     let mut direct = editable.path_to(insert.line).get(1)?.descendants();
     direct.retain(|line| editable.sends(line) && is_on_way_of(editable, line, insert));
-    let mut lines = Vec::new();
+    let (bodies, mut lines) = (editable.bodies(), Vec::new());
     for row in outbox.rows(insert)? {
         for send in outbox.sends_for(&row)? {
-            if direct
-                .iter()
-                .any(|line| target(editable, line) == target(editable, send))
+            let (_, statement) = located(&bodies, send)?;
+            let has_answer = statement.handlers.iter().any(|on| on.words.has("refused"));
+            if has_answer
+                || direct
+                    .iter()
+                    .any(|line| target(editable, line) == target(editable, send))
             {
                 return None;
             }
@@ -99,6 +102,7 @@ fn without_unused<'d>(
     let lists = remaining.iter().map(|insert| action(insert).inside().map(Words::items));
     let lists: Vec<Vec<&[Word<'_>]>> = lists.collect::<Option<_>>()?;
     let only_route = match kept[..] {
+        [route] if route.branch.children.iter().any(|line| line.is("on")) => None,
         [route] if route.column == TARGET && lists.iter().all(|list| list.len() > 1 && list[0].begins(TARGET)) => {
             Some(route)
         }

@@ -2,7 +2,7 @@
 
 use super::rows::Rows;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::outbox::POSITION;
+use crate::change::edits::reading::outbox::{ITEM_KEY, POSITION};
 use crate::language::outline::{Block, Splice};
 
 /// The relay stands behind the service whose requests it makes.
@@ -14,30 +14,51 @@ pub(super) fn outbox_and_relay(
     let target = rows
         .has_several_targets()
         .then_some((&*rows.target_column, "text not null"));
+    let item = rows.item_column.map(|name| (name, "text not null"));
     let fields = rows.columns.iter().map(|column| (&*column.name, &*column.kind));
-    let columns = Vec::from_iter(target.into_iter().chain(fields));
+    let columns = Vec::from_iter(target.into_iter().chain(item).chain(fields));
     let names = String::from_iter(columns.iter().map(|(name, _)| format!(", {name}")));
     let typed = String::from_iter(columns.iter().map(|(name, kind)| format!(", {name} {kind}")));
 
     let table = &rows.table;
     let declaration = format!("table {table} ({POSITION}{typed}, sent boolean not null default false)");
-    let relay = [
-        format!(
-            "\nservice {} on {}",
-            relay_name(editable, service.name()),
-            database.name()
-        ),
-        "  every 10s".to_owned(),
-        format!("    rows = select position{names} from {table} where not sent order by position"),
-        "    for row in rows".to_owned(),
-        format!("      {}", rows.new_routes().replace('\n', "\n      ")),
-        format!("      mark: update {table} set sent = true where position = :row.position"),
-    ];
+    let poll = poll(table, &names, &rows.new_routes(), rows.item_column.is_some());
+    let relay = format!(
+        "\nservice {} on {}\n  every 10s\n    {}",
+        relay_name(editable, service.name()),
+        database.name(),
+        poll.replace('\n', "\n    ")
+    );
     let lines = editable.lines(service);
     vec![
         editable.with_table(database, &declaration),
-        editable.new_lines(lines.end, lines.start, &relay.join("\n")),
+        editable.new_lines(lines.end, lines.start, &relay),
     ]
+}
+
+/// The lines of one poll. `columns` has a comma before each name. After an error, a relay with items goes on with the other ones.
+pub(in crate::change::edits) fn poll(table: &str, columns: &str, routes: &str, has_items: bool) -> String {
+    let select = format!("rows = select position{columns} from {table} where not sent order by position");
+    let sending = format!("{routes}\nmark: {}", mark(table));
+    if !has_items {
+        return format!("{select}\nfor row in rows\n  {}", sending.replace('\n', "\n  "));
+    }
+    let sending = sending.replace('\n', "\n    ");
+    format!(
+        "\
+{select}
+failed = []
+for row in rows
+  if row.{ITEM_KEY} in failed continue
+  try
+    {sending}
+  on error
+    append row.{ITEM_KEY} to failed"
+    )
+}
+
+pub(in crate::change::edits) fn mark(table: &str) -> String {
+    format!("update {table} set sent = true where position = :row.position")
 }
 
 /// A relay is named after its service, in the same style: `BillingRelay`, `seat-service-relay`. With one database, `Relay` says enough.

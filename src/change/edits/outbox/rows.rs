@@ -1,14 +1,16 @@
 //! The rows that stand for some requests: their columns, their inserts, and the requests as the relay makes them.
 
+use super::items::{Field, item_of};
 use crate::change::edits::reading::editable::{Editable, free, name_before_columns};
-use crate::change::edits::reading::outbox::{InsertedRow, Outbox, TARGET};
+use crate::change::edits::reading::outbox::{ITEM_KEY, InsertedRow, Outbox, TARGET};
 use crate::change::edits::reading::requests::{argument_type, called_handler, calls_service, parameters, target};
 use crate::change::edits::reading::words::{action, id_generator};
 use crate::change::edits::writing::blocks::in_sql;
+use crate::judge::load::is_preset;
 use crate::language::outline::{Block, Word, WordKind, Words};
 
 /// Columns that a new outbox has for itself.
-const OWN_COLUMNS: [&str; 3] = ["position", TARGET, "sent"];
+const OWN_COLUMNS: [&str; 4] = ["position", TARGET, ITEM_KEY, "sent"];
 
 pub(super) struct Rows<'d> {
     editable: &'d Editable<'d>,
@@ -17,10 +19,14 @@ pub(super) struct Rows<'d> {
     pub variable: &'d str,
     /// The column that names the target of a row.
     pub target_column: String,
+    /// The column that names the item of a row. Without one, a row that fails holds up all later ones.
+    pub item_column: Option<&'d str>,
     pub columns: Vec<Column>,
     /// Those that the relay has come first.
     pub routes: Vec<Route>,
     pub rows: Vec<Row<'d>>,
+    /// The relay deals with the answer to a call. Those lines need a route, also if it is the only one.
+    pub has_answer: bool,
     /// The first row that the text inserts. A new one takes from it what the relay may ask for, such as a status.
     model: InsertedRow<'d>,
 }
@@ -47,13 +53,7 @@ pub(super) struct Row<'d> {
     /// An index into the routes.
     pub route: usize,
     pub values: Vec<(String, &'d [Word<'d>])>,
-}
-
-/// A field of a message or call, or an argument of a handler.
-struct Field<'d> {
-    name: &'d str,
-    kind: String,
-    value: &'d [Word<'d>],
+    item: Option<&'d [Word<'d>]>,
 }
 
 impl<'d> Rows<'d> {
@@ -68,9 +68,11 @@ impl<'d> Rows<'d> {
             table: table.to_owned(),
             variable: "row",
             target_column: TARGET.to_owned(),
+            item_column: None,
             columns: Vec::new(),
             routes: Vec::new(),
             rows: Vec::new(),
+            has_answer: false,
             model: Vec::new(),
         };
         if let Some(outbox) = outbox {
@@ -79,12 +81,17 @@ impl<'d> Rows<'d> {
         for request in requests {
             rows.add(request)?;
         }
+        // A story is about one failure, and keeps its relay as short as it can be.
+        let has_items = rows.rows.iter().all(|row| row.item.is_some());
+        if outbox.is_none() && has_items && !is_preset(editable.text, editable.scenario) {
+            rows.item_column = Some(ITEM_KEY);
+        }
         Some(rows)
     }
 
     fn adopt(&mut self, outbox: &Outbox<'d>) -> Option<()> {
         let (editable, relay) = (self.editable, outbox.relay());
-        self.variable = relay.row;
+        (self.variable, self.item_column) = (relay.row, relay.item_key);
         self.model = outbox.rows(outbox.inserts[0])?.into_iter().next()?;
         let schema = outbox.table.schema;
         for item in outbox.table.items() {
@@ -126,7 +133,9 @@ impl<'d> Rows<'d> {
         let (editable, words) = (self.editable, action(request));
         let is_call_of_service = calls_service(editable, request);
         let (mut values, mut sent) = (Vec::new(), Vec::new());
-        for field in fields(editable, request)? {
+        let fields = fields(editable, request)?;
+        let item = item_of(editable, target(editable, request), &fields);
+        for field in fields {
             let column = self.column_for(&field, &values);
             sent.push(match is_call_of_service {
                 true => format!("{}.{column}", self.variable),
@@ -142,8 +151,24 @@ impl<'d> Rows<'d> {
         let gap = if is_call_of_service { "" } else { " " };
         let relayed = format!("{}{gap}({}){times}", editable.code(&words[..open]), sent.join(", "));
         let route = self.route_for(target(editable, request), relayed);
-        self.rows.push(Row { request, route, values });
+        self.rows.push(Row {
+            request,
+            route,
+            values,
+            item,
+        });
         Some(())
+    }
+
+    /// Returns the column in which the first row has this value for its relay, and adds one if it has none.
+    pub fn carried(&mut self, field: &Field<'d>) -> String {
+        let (values, code) = (self.rows[0].values.clone(), self.editable.code(field.value));
+        if let Some((column, _)) = values.iter().find(|(_, value)| self.editable.code(value) == code) {
+            return column.clone();
+        }
+        let column = self.column_for(field, &values);
+        self.rows[0].values.push((column.clone(), field.value));
+        column
     }
 
     /// Fields of one name and type share a column. `used` has the other columns of the row.
@@ -183,7 +208,7 @@ impl<'d> Rows<'d> {
     }
 
     pub fn has_several_targets(&self) -> bool {
-        self.routes.len() > 1 || self.columns.iter().any(|column| column.name == self.target_column)
+        self.has_answer || self.routes.len() > 1 || self.columns.iter().any(|column| column.name == self.target_column)
     }
 
     /// "if row.target = 'placed'".
@@ -194,7 +219,7 @@ impl<'d> Rows<'d> {
     /// The lines of the relay for the new routes.
     pub fn new_routes(&self) -> String {
         let lines = |route: &Route| match self.has_several_targets() {
-            true => format!("{}\n  {}", self.condition(route), route.request),
+            true => format!("{}\n  {}", self.condition(route), route.request.replace('\n', "\n  ")),
             false => route.request.clone(),
         };
         Vec::from_iter(self.routes.iter().filter(|route| route.is_new).map(lines)).join("\n")
@@ -238,6 +263,13 @@ impl<'d> Rows<'d> {
         let mut values = Vec::new();
         if self.has_several_targets() {
             values.push((self.target_column.clone(), route.value.clone()));
+        }
+        if let Some(column) = self
+            .item_column
+            .filter(|item| row.values.iter().all(|(name, _)| name != item))
+        {
+            // The rows without an item keep their order among each other.
+            values.push((column.to_owned(), row.item.map_or_else(|| "0".to_owned(), in_sql)));
         }
         for (column, value) in &row.values {
             let value = match value.has("fresh (") || value.has("select") || value.has("self") {

@@ -102,6 +102,25 @@ impl Editable<'_> {
         }
     }
 
+    /// True if a field that is sent to a target gets its value from the same source as a column.
+    pub(crate) fn comes_from(&self, (target, field): (&str, &str), (relation, column): (Relation, &Name)) -> bool {
+        let origins = self
+            .assignments()
+            .origins(&self.scenario.program, relation, column, &[]);
+        let sample = self.sample_sent_to(target, field);
+        sample.is_some_and(|sample| sample.origins.link(&origins).is_some())
+    }
+
+    /// The same, if the run without faults also has its value in that column.
+    pub(crate) fn has_value_of(&self, (target, field): (&str, &str), (relation, column): (Relation, &Name)) -> bool {
+        let Some(sample) = self.sample_sent_to(target, field) else {
+            return false;
+        };
+        let mut facts = self.end().facts(relation).iter();
+        facts.any(|fact| fact.row.get(column) == Some(&sample.value))
+            && self.comes_from((target, field), (relation, column))
+    }
+
     /// The type of a new column for a field of a relation.
     pub(crate) fn type_in(&self, relation: Relation, field: &str) -> String {
         let sample = self.sample_in([relation], field);

@@ -8,6 +8,8 @@ use crate::language::outline::{Block, Word, Words};
 
 /// The column in which a row names its target, once an outbox has several.
 pub const TARGET: &str = "target";
+/// The column in which a row names its item, in an outbox that an edit has written.
+pub const ITEM_KEY: &str = "item_key";
 /// The first column of an outbox that an edit has written.
 pub const POSITION: &str = "position serial primary key";
 

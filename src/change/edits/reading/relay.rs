@@ -16,6 +16,8 @@ pub struct Relay<'d> {
     pub row: &'d str,
     /// The lines that send a row. Never empty.
     pub sends: Vec<&'d Block<'d>>,
+    /// The column with the key of a row's item, if a row that fails holds up only that item.
+    pub item_key: Option<&'d str>,
 }
 
 /// The branch of a relay for the rows of one target: `if row.target = 'placed'`.
@@ -42,6 +44,7 @@ impl<'d> Relay<'d> {
             table: editable.table(facts.table)?,
             source: editable.block_at(facts.source)?,
             row: facts.row,
+            item_key: facts.item_key,
             sends: facts
                 .sends
                 .iter()

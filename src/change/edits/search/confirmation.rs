@@ -96,10 +96,8 @@ impl Confirmation {
 
 fn take_counts(offer: &mut Offer, original: &Swept, design: &Swept, offered: &Swept) {
     for caveat in &mut offer.remaining {
-        match caveat {
-            Caveat::CrashPoints { verdict, points, .. } => *points = design.points_with(*verdict),
-            Caveat::RepeatsInQueue(points) => *points = original.duplicates_ended_by(design),
-            _ => {}
+        if let Caveat::CrashPoints { verdict, points, .. } = caveat {
+            *points = design.points_with(*verdict);
         }
     }
     (offer.before, offer.after) = (original.count, offered.count);

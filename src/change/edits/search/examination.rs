@@ -7,7 +7,6 @@ use crate::change::edits::offer::Offer;
 use crate::change::edits::offer::regressions::SideBySide;
 use crate::change::edits::read;
 use crate::change::edits::rules::shortlist::Shortlisted;
-use crate::change::edits::table::EditRole;
 use crate::search::{CheckOptions, CheckState, DesignCheck, KeptChecks};
 
 /// The running stage of an examination.
@@ -87,8 +86,8 @@ fn after_check(
     };
     let has_held_in_timings = check.has_held_in_all_timings();
 
-    // Another design has other steps and promises, and so has the text with a new receiver.
-    if candidate.proposal.names().is_empty() || candidate.proposal.has(EditRole::Receiver) {
+    // Another design has other steps and promises.
+    if candidate.proposal.names().is_empty() {
         return seek_doubts(offer, has_held_in_timings);
     }
     StageResult::Next(OfferExamination::Comparison {

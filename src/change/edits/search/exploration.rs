@@ -244,15 +244,9 @@ fn fits(edit: &Edit, design: &Swept) -> bool {
     let proposal = design.proposal();
     let is_at_outside_party = |promise: &usize| exactly_once_at(design.scenario(), *promise).is_some();
     match edit.role {
-        _ if proposal.has(EditRole::Receiver) || proposal.rows().any(|made| edit.undoes(made)) => false,
+        _ if proposal.rows().any(|made| edit.undoes(made)) => false,
         EditRole::Own => proposal.is_internal(),
         EditRole::Assumption => !proposal.has(EditRole::AtMostOnce),
         EditRole::AtMostOnce => design.broken.iter().any(is_at_outside_party),
-        // An inbox would hide a fault of the sender that needs no crash.
-        EditRole::Receiver => {
-            proposal.edits.is_empty()
-                && !design.fails_without_crash()
-                && design.kinds().contains(&FindingKind::Duplicate)
-        }
     }
 }

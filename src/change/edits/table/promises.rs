@@ -2,11 +2,7 @@
 
 use crate::base::value::Name;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::message_ids::identity;
-use crate::change::edits::writing::declaring::NewReceiver;
-use crate::change::edits::writing::inbox_lines::{INBOX_COLUMNS, inbox_insert};
-use crate::change::edits::writing::waiting::{of_own_row, with_waiting};
-use crate::language::outline::{Block, Splice, Words};
+use crate::language::outline::{Block, Splice};
 use crate::model::program::{EffectCount, FindingKind, Promise, PromiseKind, Relation, Scenario, TriggerKind};
 
 /// The two weaker promises for cases where exactly-once cannot be reached.
@@ -95,57 +91,4 @@ pub(in crate::change::edits) fn without_sentences(editable: &Editable<'_>, promi
     sentences
         .map(|sentence| (editable.lines(sentence), String::new()))
         .collect()
-}
-
-/// Adds a receiver with an inbox to a queue that has none, and promises its work in place of the messages.
-pub fn receiver_with_inbox(editable: &Editable<'_>) -> Vec<String> {
-    let promises = editable.declared("promise").enumerate();
-    let unread = promises.filter(|(index, _)| is_once_in_unread_queue(editable.scenario, *index));
-    editable.texts(unread.filter_map(|(_, block)| with_receiver(editable, block)))
-}
-
-fn with_receiver(editable: &Editable<'_>, promise: &Block<'_>) -> Option<Vec<Splice>> {
-    let set = &promise.words[2..promise.words.locate("for each")?.start];
-    let [_, _, queue] = set else { return None };
-    let matching = promise.words.behind("matching")?;
-    let mut fields: Vec<&str> = Vec::new();
-    for field in matching.windows(3).filter(|words| words.begins("effect .")) {
-        fields.extend(Some(field[2].text).filter(|field| !fields.contains(field)));
-    }
-    let listed = |each: &dyn Fn(&str) -> String| fields.iter().map(|field| each(field)).collect::<Vec<_>>().join(", ");
-    let (database, service) = (editable.unused("receiver"), editable.unused("Receiver"));
-    let columns = listed(&|field| format!("{field} {}", editable.field_type(queue.text, field)));
-    let key = format!("m.{}", identity(editable, queue.text));
-    let pass = [
-        "begin",
-        &inbox_insert("inbox", &service, &key),
-        "on duplicate\n      rollback\n      ack m\n      done",
-        &format!(
-            "insert into effects ({}) values ({})",
-            fields.join(", "),
-            listed(&|field| format!(":m.{field}"))
-        ),
-        "commit",
-        "ack m",
-    ];
-    let receiver = NewReceiver {
-        service: &service,
-        database: &database,
-        tables: &[
-            &format!("table inbox {INBOX_COLUMNS}"),
-            &format!("table effects ({columns})"),
-        ],
-        queue: queue.text,
-        pass: &pass,
-    };
-    let waiting = format!(
-        "waiting in {} where {}",
-        editable.code(set),
-        of_own_row(editable, matching)
-    );
-    let mut splices = receiver.splices(editable)?;
-    splices.push((set.span(), format!("{database}.effects")));
-    splices.push(with_waiting(editable, promise, &waiting)?);
-    splices.extend(without_sentences(editable, promise));
-    Some(splices)
 }

@@ -35,8 +35,6 @@ pub enum EditRole {
     Assumption,
     /// Trades duplicates for losses, for the choice "perhaps never".
     AtMostOnce,
-    /// Adds the other end of a queue and moves the promise there.
-    Receiver,
 }
 
 /// A property of an edit that a rule asks about.

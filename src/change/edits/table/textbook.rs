@@ -2,7 +2,7 @@
 
 use super::idempotency_keys::with_party_keyed;
 use super::loops::inbox_for_each;
-use crate::change::edits::outbox::{direct_requests, stored, stored_with_all_work};
+use crate::change::edits::outbox::{direct_requests, stored, stored_with_all_work, with_decline_stored};
 use crate::change::edits::reading::consumer::Consumer;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::handler::Handler;
@@ -20,7 +20,7 @@ use crate::model::program::design::{BlockFacts, StepFacts, WriteKind};
 use crate::model::program::{AssignTarget, EffectCount, Instruction, Pc, PromiseKind, Relation};
 use crate::model::sql::Statement;
 
-/// Stores all requests of a handler or, if it must see the outcome of a call, its messages.
+/// Stores all requests of a handler or, if it must see the outcome of a call, its messages. A call that can be declined goes first.
 pub fn outbox(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     // A call beside nothing but an inbox entry only needs its key.
     let has_news = |block: &BlockFacts<'_>| {
@@ -49,6 +49,7 @@ pub fn outbox(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
 fn with_requests_stored(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<String> {
     let mut requests = direct_requests(editable, &relays(editable), trigger);
     requests.retain(|request| !may_be_lost(editable, request));
+    let with_decline = with_decline_stored(editable, trigger, &requests);
     let messages = Vec::from_iter(requests.iter().copied().filter(|line| does(line, &["publish"])));
     let mut choices = vec![requests, messages];
     choices.dedup_by_key(|choice| choice.len());
@@ -56,7 +57,10 @@ fn with_requests_stored(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<Str
     let text = |choice: &Vec<&Block<'_>>| {
         stored_with_all_work(editable, trigger, choice).or_else(|| stored(editable, trigger, choice))
     };
-    choices.iter().filter_map(text).collect()
+    with_decline
+        .into_iter()
+        .chain(choices.iter().filter_map(text))
+        .collect()
 }
 
 /// A job commits the rows of its work together with its mark.

@@ -38,24 +38,6 @@ pub(crate) fn new_database(editable: &Editable<'_>, service: &Block<'_>, name: &
 /// The variable in which a new receiver has its message.
 pub(crate) const MESSAGE: &str = "m";
 
-/// A new service with a database of its own.
-pub(crate) struct NewReceiver<'a> {
-    pub service: &'a str,
-    pub database: &'a str,
-    /// The `table` lines.
-    pub tables: &'a [&'a str],
-    pub queue: &'a str,
-    /// The statements for each message.
-    pub pass: &'a [&'a str],
-}
-
-impl NewReceiver<'_> {
-    pub fn splices(&self, editable: &Editable<'_>) -> Option<Vec<Splice>> {
-        let trigger = format!("receive {} as {MESSAGE}\n  {}", self.queue, self.pass.join("\n  "));
-        new_service(editable, self.service, (self.database, self.tables), &trigger)
-    }
-}
-
 /// Declares a service with one trigger, and its database with these `table` lines.
 pub(crate) fn new_service(
     editable: &Editable<'_>,

@@ -1,21 +1,20 @@
-//! What the result rests on: features of other systems, settings, doubts, and the risks that were accepted.
+//! What the result rests on: features of other systems, settings, doubts, and the choice of a broker.
 
+use super::checks::ReviewChecks;
 use super::design::CheckedDesign;
 use crate::base::texts::{self, Language};
 use crate::export::share::document::Part;
 use crate::export::share::{Answer, AnswerTask};
 use crate::model::draft::Draft;
-use crate::model::program::Scenario;
-use std::collections::BTreeSet;
+use crate::model::program::product::Product;
 
-pub(super) fn parts(
+pub(super) fn sentences(
     task: &AnswerTask,
-    before: Option<&CheckedDesign<'_>>,
     now: &CheckedDesign<'_>,
+    checks: &ReviewChecks,
     language: Language,
-) -> Vec<Part> {
+) -> Vec<String> {
     let mut items = Draft::of(now.text).map_or_else(Vec::new, |draft| draft.sentences(language));
-    items.extend(now.result.iter().filter_map(|result| result.scope_sentence(language)));
     items.extend(now.result.iter().flat_map(|result| match result.verdict.is_healthy() {
         true => result.conditions_beside_doubts(language),
         false => result.conditions_of_failure(language),
@@ -23,18 +22,16 @@ pub(super) fn parts(
     let doubts = now.doubts().iter().filter(|doubt| doubt.failure.is_none());
     items.extend(doubts.map(|doubt| doubt.sentence(language).to_owned()));
     items.extend(task.answer.kept_faults(language));
-    items.extend(task.allowed.iter().map(|risk| texts::review_risk(language, risk)));
-    if let Some(before) = before {
-        let kept = promised(now.scenario);
-        let removed = promised(before.scenario)
-            .into_iter()
-            .filter(|name| !kept.contains(name));
-        items.extend(removed.map(|name| texts::share_promise_removed(language, &name)));
+
+    let products = checks.products();
+    let titles = |products: &[&Product]| Vec::from_iter(products.iter().map(|product| product.title)).join("; ");
+    if !products.failing.is_empty() {
+        items.push(texts::review_fails_on(language, &titles(&products.failing)));
     }
-    match items.is_empty() {
-        true => Vec::new(),
-        false => vec![Part::heading(texts::review_rests_on(language)), Part::items(items)],
+    if !products.undecided.is_empty() {
+        items.push(texts::review_undecided_on(language, &titles(&products.undecided)));
     }
+    items
 }
 
 /// The assumed settings of products, and the parts that the simulation leaves out.
@@ -42,10 +39,4 @@ pub(super) fn simulation_notes(answer: &Answer, language: Language) -> Option<Pa
     let remarks = answer.remarks(language);
     let title = texts::share_assumptions(language).to_owned();
     (!remarks.is_empty()).then(|| Part::Folded(title, vec![Part::items(remarks)]))
-}
-
-/// The names of the places where promises expect their effects.
-fn promised(scenario: &Scenario) -> BTreeSet<String> {
-    let effects = scenario.promises.iter().filter_map(|promise| promise.relations().pop());
-    effects.map(|effect| scenario.program.relation_name(effect)).collect()
 }

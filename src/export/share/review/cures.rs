@@ -2,22 +2,29 @@
 //!
 //! A loss is cured in the handler in which it begins. A repeat is cured there, too, or where its effect is made.
 
-use super::failures::Failure;
+use super::failures::{Failure, Harm};
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
-use crate::change::edits::instructions::{Instruction, PartChange};
+use crate::change::edits::instructions::MadeEdit;
 use crate::change::edits::{Offer, OfferKind};
 use crate::judge::verdict;
-use crate::model::program::{Relation, Scenario};
+use crate::model::program::{Program, Relation, Scenario};
 
 pub(super) struct Cures<'a> {
-    changes: &'a [PartChange],
-    /// The design with these changes.
+    edits: &'a [MadeEdit],
+    /// The design with the failures.
+    failing: &'a Scenario,
+    /// The design with these edits.
     changed: &'a Scenario,
 }
 
 impl<'a> Cures<'a> {
-    pub fn new(changes: &'a [PartChange], changed: &'a Scenario) -> Cures<'a> {
-        Cures { changes, changed }
+    pub fn new(edits: &'a [MadeEdit], (failing, changed): (&'a Scenario, &'a Scenario)) -> Cures<'a> {
+        Cures {
+            edits,
+            failing,
+            changed,
+        }
     }
 
     /// For a failure that the changed design no longer has.
@@ -41,89 +48,63 @@ impl<'a> Cures<'a> {
         }
     }
 
-    /// `None` if no change with a name answers it.
+    /// Names each edit once, with its service if that is another one. `None` if no edit with a name answers the failure.
     fn named(&self, failure: &Failure, language: Language) -> Option<String> {
-        let mut names: Vec<String> = Vec::new();
-        for change in self.changes {
-            let instructions = change.instructions.iter();
-            let others = instructions.filter_map(|instruction| name_against(failure, change, instruction, language));
-            for name in self
-                .patterns_against(failure, change, language)
-                .into_iter()
-                .chain(others)
+        let mut answers = Vec::from_iter(self.edits.iter().filter(|made| self.answers(made, failure)));
+        answers.sort_shared_by_key(|made| made.handler != failure.handler);
+        let mut names = Vec::new();
+        for (index, made) in answers.iter().enumerate() {
+            if answers[..index]
+                .iter()
+                .any(|earlier| earlier.edit.name == made.edit.name)
             {
-                if !names.contains(&name) {
-                    names.push(name);
-                }
+                continue;
             }
+            let name = texts::repair_rule(language, made.edit.name);
+            names.push(
+                match made
+                    .handler
+                    .as_ref()
+                    .filter(|handler| Some(&handler.service) != failure.service.as_ref())
+                {
+                    Some(handler) => texts::review_cure_at(language, &name, &handler.service),
+                    None => name.to_string(),
+                },
+            );
         }
         (!names.is_empty()).then(|| names.join(" + "))
     }
 
-    fn patterns_against(&self, failure: &Failure, change: &PartChange, language: Language) -> Vec<String> {
-        let [inbox, outbox] = ["inbox", "outbox"].map(|name| texts::repair_rule(language, name).to_string());
-        let mut names = Vec::new();
-        if change.gains_inbox && failure.is_repeat() {
-            if begins_in(failure, change) {
-                names.push(inbox);
-            } else if self.makes_effect(&change.part, failure) {
-                names.push(texts::review_cure_at(language, &inbox, &change.part));
-            }
+    fn answers(&self, made: &MadeEdit, failure: &Failure) -> bool {
+        let mut harms = failure.harms.iter().filter(|harm| made.edit.cures.contains(&harm.kind));
+        match (&made.handler, &made.target) {
+            (_, Some(target)) => harms.any(|harm| harm.effect.as_ref() == Some(target)),
+            (Some(handler), None) => harms.any(|harm| {
+                let is_there = failure.handler.as_ref().is_none_or(|failing| failing == handler);
+                is_there || harm.is_repeat() && self.makes_effect(&handler.service, harm)
+            }),
+            (None, None) => harms.next().is_some(),
         }
-        if change.gains_outbox && begins_in(failure, change) {
-            names.push(outbox);
-        }
-        names
     }
 
-    /// True if no promise of the changed design forbids the failure.
+    /// True if no promise of the changed design forbids the worst harm of the failure.
     fn is_accepted(&self, failure: &Failure) -> bool {
-        let Some(effect) = self.effect(failure) else {
+        let Some(effect) = effect_in(&self.changed.program, failure.worst()) else {
             return false;
         };
         let promises = self.changed.promises.iter();
         let mut about_it = promises.filter(|promise| promise.relations().last() == Some(&effect));
-        about_it.all(|promise| verdict::allowed_by(promise) == Some(failure.kind))
+        about_it.all(|promise| verdict::allowed_by(promise) == Some(failure.worst().kind))
     }
 
-    fn effect(&self, failure: &Failure) -> Option<Relation> {
-        let program = &self.changed.program;
-        let mut relations = program.relations();
-        relations.find(|relation| Some(program.relation_name(*relation)) == failure.effect)
-    }
-
-    fn makes_effect(&self, service: &str, failure: &Failure) -> bool {
-        let program = &self.changed.program;
+    fn makes_effect(&self, service: &str, harm: &Harm) -> bool {
+        let program = &self.failing.program;
         let mut services = program.services.iter().filter(|other| *other.name == *service);
-        self.effect(failure)
-            .is_some_and(|effect| services.any(|service| program.is_made_by(effect, service)))
+        effect_in(program, harm).is_some_and(|effect| services.any(|service| program.is_made_by(effect, service)))
     }
 }
 
-fn begins_in(failure: &Failure, change: &PartChange) -> bool {
-    change.handler.is_some() && change.handler == failure.handler
-}
-
-/// `None` if the instruction does nothing against this failure.
-fn name_against(
-    failure: &Failure,
-    change: &PartChange,
-    instruction: &Instruction,
-    language: Language,
-) -> Option<String> {
-    let (is_there, is_repeat) = (begins_in(failure, change), failure.is_repeat());
-    let edit = match instruction {
-        Instruction::IdempotencyKey { party, .. } if is_repeat && failure.effect.as_ref() == Some(party) => {
-            "idempotency-key"
-        }
-        Instruction::DeadLetterQueues { .. } if !is_repeat => "dead-letter",
-        Instruction::OneTransaction | Instruction::Transaction { .. }
-            if is_there && !is_repeat && !change.gains_outbox =>
-        {
-            "one-transaction"
-        }
-        Instruction::Move { .. } if is_there => return Some(texts::review_cure_order(language).to_owned()),
-        _ => return None,
-    };
-    Some(texts::repair_rule(language, edit).to_string())
+fn effect_in(program: &Program, harm: &Harm) -> Option<Relation> {
+    let mut relations = program.relations();
+    relations.find(|relation| Some(program.relation_name(*relation)) == harm.effect)
 }

@@ -3,57 +3,12 @@
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::end_of;
 use crate::export::share::AnswerTask;
-use crate::export::share::answer::whole_check;
-use crate::judge::load;
-use crate::judge::verdict::{self, Assessment, Verdict};
+use crate::judge::verdict::{self, Assessment, Breach, Verdict};
 use crate::model::draft::Draft;
-use crate::model::program::{Fault, Scenario};
-use crate::search::{
-    CheckStage, CrashSweep, DesignResult, Doubt, KeptChecks, StagedCheck, SweptPoint, failed_trial, reservation,
-};
+use crate::model::program::{Fault, Point, Scenario};
+use crate::search::{CrashSweep, DesignResult, Doubt, SweptPoint, failed_trial, reservation};
+use std::collections::BTreeMap;
 use std::rc::Rc;
-
-/// The design before a change, while it is checked.
-#[derive(Debug)]
-pub struct EarlierDesign {
-    text: String,
-    scenario: Rc<Scenario>,
-    check: StagedCheck,
-    events_max: u32,
-}
-
-impl EarlierDesign {
-    /// `None` for a text with errors.
-    pub(crate) fn new(text: &str, kept: Option<&KeptChecks>, events_max: u32) -> Option<EarlierDesign> {
-        let text = text.to_owned();
-        let scenario = Rc::new(load::read(&text).ok()?);
-        let kept = kept.map(|kept| kept.with_foreign_faults(&text, &scenario, &scenario.bare_faults()));
-        let check = kept.filter(|check| !check.is_too_large());
-        Some(EarlierDesign {
-            check: check.unwrap_or_else(|| StagedCheck::new(whole_check(&text, &scenario, events_max))),
-            text,
-            scenario,
-            events_max,
-        })
-    }
-
-    /// Continues for about this much work. Returns true at the end.
-    pub(crate) fn advance(&self, work: u64) -> bool {
-        self.check.advance(CheckStage::Whole, work)
-    }
-
-    pub(super) fn checked(&self) -> CheckedDesign<'_> {
-        let check = self.check.whole();
-        CheckedDesign {
-            text: &self.text,
-            scenario: &self.scenario,
-            points: check.sweep().map(CheckedPoints::of),
-            result: Some(check.result()),
-            own_run: assessed(&self.scenario, &self.scenario.bare_faults(), self.events_max),
-            events_max: self.events_max,
-        }
-    }
-}
 
 pub(super) struct CheckedDesign<'a> {
     pub text: &'a str,
@@ -69,15 +24,18 @@ pub(super) struct CheckedDesign<'a> {
 pub(super) struct CheckedPoints {
     /// Each with its line.
     pub all: Vec<(SweptPoint, u32)>,
+    /// All that a crash at each point breaks.
+    pub breaches: BTreeMap<Point, Rc<[Breach]>>,
     /// Those that hold, and all.
     counts: (usize, usize),
     proves_little: bool,
 }
 
 impl CheckedPoints {
-    fn of(sweep: &CrashSweep) -> CheckedPoints {
+    pub fn of(sweep: &CrashSweep) -> CheckedPoints {
         CheckedPoints {
             all: sweep.points.iter().cloned().zip(sweep.lines.iter().copied()).collect(),
+            breaches: sweep.breaches.clone(),
             counts: sweep.holding(),
             proves_little: sweep.proves_little,
         }

@@ -1,58 +1,92 @@
 //! The failures of a design, one for each cause: all crashes in one handler that lose something, or that repeat something, are one.
 
 use super::design::{CheckedDesign, assessed};
-use super::steps::handler_words;
 use crate::base::texts::{self, Language};
 use crate::base::translated::capitalised;
 use crate::change::edits::instructions::HandlerName;
-use crate::judge::verdict::{self, Assessment, Finding};
+use crate::judge::verdict::{self, Assessment, Finding, Verdict};
 use crate::judge::{describe, load};
 use crate::language::outline::Outline;
 use crate::model::program::{Fault, FindingKind, Point, Scenario};
 use crate::search::{Doubt, kept_in_sweeps};
-use std::collections::BTreeSet;
 
+#[derive(Clone)]
 pub(super) struct Failure {
     pub service: Option<String>,
     pub handler: Option<HandlerName>,
     pub cause: Cause,
+    /// All that this cause breaks, the worst first. Never empty.
+    pub harms: Vec<Harm>,
+    /// The worst harm, with the values of the run.
+    pub sentence: String,
+}
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Harm {
     pub kind: FindingKind,
     /// Where the broken promise expects its effects: `billing.invoices`.
     pub effect: Option<String>,
-    /// A sentence with the values of the run.
-    pub harm: String,
 }
 
+#[derive(Clone)]
 pub(super) enum Cause {
-    /// The point of the worst harm, its place in words, and the number of further points.
-    Crash { point: Point, place: String, others: usize },
+    /// The point of the worst harm, and its place in words.
+    Crash { point: Point, place: String },
     /// With its condition: "Stripe refuses the call".
     Trial(String),
     /// The faults that the text has, in words. Without one, each run fails.
     Written(Vec<String>),
 }
 
-impl Failure {
+impl Harm {
+    fn of(scenario: &Scenario, promise: usize, kind: FindingKind) -> Harm {
+        let effect = scenario
+            .promises
+            .get(promise)
+            .and_then(|promise| promise.subjects().pop());
+        Harm {
+            kind,
+            effect: effect.map(|effect| scenario.program.relation_name(effect)),
+        }
+    }
+
     /// True if work is done twice, and false if it is missing.
     pub fn is_repeat(&self) -> bool {
         matches!(self.kind, FindingKind::Duplicate | FindingKind::WrongValue)
     }
+}
 
-    /// True if a change that turns one into the other has cured nothing.
+impl Failure {
+    pub fn worst(&self) -> &Harm {
+        &self.harms[0]
+    }
+
+    /// True if a change that turns one into the other has cured nothing of it.
     pub fn is_like(&self, other: &Failure) -> bool {
-        (self.kind, &self.effect) == (other.kind, &other.effect) && (self.is_repeat() || self.service == other.service)
+        self.harms.contains(other.worst()) && (other.worst().is_repeat() || self.service == other.service)
     }
 
     pub fn fault(&self, language: Language) -> String {
         match &self.cause {
-            Cause::Crash { place, others, .. } => {
-                let handler = self.handler.as_ref().map(|name| handler_words(name, language));
-                texts::review_crash(language, &handler.unwrap_or_default(), others, place)
-            }
+            Cause::Crash { place, .. } => texts::review_crash(language, place),
             Cause::Trial(condition) => texts::review_trial(language, condition),
             Cause::Written(faults) if faults.is_empty() => texts::review_no_fault(language).to_owned(),
             Cause::Written(faults) => capitalised(&faults.join("; ")),
         }
+    }
+
+    /// Its sentence, and its further harms: "… Also twice: `books.invoices`."
+    pub fn harm(&self, language: Language) -> String {
+        let mut text = self.sentence.clone();
+        for kind in FindingKind::ALL {
+            let of_kind = self.harms[1..].iter().filter(|harm| harm.kind == kind);
+            let effects = Vec::from_iter(of_kind.filter_map(|harm| harm.effect.as_deref()));
+            if !effects.is_empty() {
+                let kind = Verdict::Broken(kind).name().replace(' ', "-");
+                text += &format!(" {}", texts::review_also(language, &effects.join("`, `"), &kind));
+            }
+        }
+        text
     }
 
     fn of(finding: &Finding, scenario: &Scenario, cause: Cause, language: Language) -> Failure {
@@ -60,12 +94,16 @@ impl Failure {
             service: None,
             handler: None,
             cause,
-            kind: finding.kind,
-            effect: scenario.promises.get(finding.promise).and_then(|promise| {
-                let effect = promise.relations().pop()?;
-                Some(scenario.program.relation_name(effect))
-            }),
-            harm: verdict::sentence(finding, scenario, language),
+            harms: vec![Harm::of(scenario, finding.promise, finding.kind)],
+            sentence: verdict::sentence(finding, scenario, language),
+        }
+    }
+
+    fn add_harms(&mut self, harms: impl IntoIterator<Item = Harm>) {
+        for harm in harms {
+            if !self.harms.contains(&harm) {
+                self.harms.push(harm);
+            }
         }
     }
 
@@ -94,11 +132,28 @@ pub(super) fn of(design: &CheckedDesign<'_>, language: Language) -> Vec<Failure>
 }
 
 fn with_new_harm(mut found: Vec<Failure>, known: &[Failure]) -> Vec<Failure> {
-    found.retain(|failure| {
-        let mut known = known.iter();
-        known.all(|other| (other.kind, &other.effect) != (failure.kind, &failure.effect))
-    });
+    let is_known = |harm: &Harm| known.iter().any(|other| other.worst() == harm);
+    found.retain(|failure| !failure.harms.iter().all(is_known));
     found
+}
+
+/// The earlier failures whose worst harm is gone.
+pub(super) fn mended(earlier: &[Failure], left: &[Failure]) -> Vec<Failure> {
+    let mut mended = earlier.to_vec();
+    mended.retain(|failure| left.iter().all(|other| !other.is_like(failure)));
+    mended
+}
+
+/// Leaves each further harm to the first failure that has it, and to none if it is the worst harm of one.
+pub(super) fn with_each_harm_once(mut failures: Vec<Failure>) -> Vec<Failure> {
+    let mut named = Vec::from_iter(failures.iter().map(|failure| failure.worst().clone()));
+    for failure in &mut failures {
+        let mut further = failure.harms.split_off(1);
+        further.retain(|harm| !named.contains(harm));
+        named.extend(further.clone());
+        failure.harms.extend(further);
+    }
+    failures
 }
 
 fn of_run(scenario: &Scenario, faults: &[Fault], run: &Assessment, language: Language) -> Vec<Failure> {
@@ -115,35 +170,36 @@ fn of_run(scenario: &Scenario, faults: &[Fault], run: &Assessment, language: Lan
 
 fn of_crashes(design: &CheckedDesign<'_>, language: Language) -> Vec<Failure> {
     let outline = Outline::new(design.text);
-    let mut groups: Vec<(Failure, Vec<&Point>)> = Vec::new();
-    for (swept, line) in design.points.iter().flat_map(|points| &points.all) {
+    let mut failures: Vec<Failure> = Vec::new();
+    let Some(points) = &design.points else { return failures };
+    for (swept, line) in &points.all {
         let Some(finding) = &swept.worst else { continue };
         let cause = Cause::Crash {
             point: swept.point.clone(),
             place: place_of(&swept.point, design.scenario, language),
-            others: 0,
         };
-        let failure = Failure::of(finding, design.scenario, cause, language).at(HandlerName::at(&outline, *line));
-        let is_its = |known: &Failure| known.handler == failure.handler && known.is_repeat() == failure.is_repeat();
-        match groups.iter_mut().find(|(known, _)| is_its(known)) {
-            Some((known, points)) => {
-                points.push(&swept.point);
-                if failure.kind < known.kind {
-                    *known = failure;
+        let mut failure = Failure::of(finding, design.scenario, cause, language).at(HandlerName::at(&outline, *line));
+        let breaches = points
+            .breaches
+            .get(&swept.point)
+            .into_iter()
+            .flat_map(|breaches| breaches.iter());
+        failure.add_harms(breaches.map(|breach| Harm::of(design.scenario, breach.promise, breach.kind)));
+
+        let is_its = |known: &&mut Failure| {
+            known.handler == failure.handler && known.worst().is_repeat() == failure.worst().is_repeat()
+        };
+        match failures.iter_mut().find(is_its) {
+            Some(known) => {
+                if failure.worst().kind < known.worst().kind {
+                    std::mem::swap(known, &mut failure);
                 }
+                known.add_harms(failure.harms);
             }
-            None => groups.push((failure, vec![&swept.point])),
+            None => failures.push(failure),
         }
     }
-
-    let counted = |(mut failure, points): (Failure, Vec<&Point>)| {
-        let places = BTreeSet::from_iter(points.iter().map(|point| (point.side, &point.step.step)));
-        if let Cause::Crash { others, .. } = &mut failure.cause {
-            *others = places.len() - 1;
-        }
-        failure
-    };
-    groups.into_iter().map(counted).collect()
+    failures
 }
 
 /// "after the commit", whichever visit it is.
@@ -162,9 +218,11 @@ fn of_trial(doubt: &Doubt, language: Language) -> Option<Failure> {
             service: None,
             handler: None,
             cause,
-            kind: failure.kind,
-            effect: None,
-            harm: doubt.sentence(language).to_owned(),
+            harms: vec![Harm {
+                kind: failure.kind,
+                effect: None,
+            }],
+            sentence: doubt.sentence(language).to_owned(),
         });
     };
     let handler = text.and_then(|text| HandlerName::at(&Outline::new(text), line_of_fault(doubt, scenario)?));

@@ -4,16 +4,16 @@
 
 use super::design::CheckedDesign;
 use super::failures::{Cause, Failure, place_of};
-use super::steps::handler_words;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Row, Value};
-use crate::change::edits::instructions::{DatabaseStorage, HandlerName, on_one_line};
+use crate::change::edits::instructions::{DesignWords, HandlerName, Storage};
 use crate::engine::simulation::trace::CrashPoint;
 use crate::engine::simulation::{Trace, World, end_of, run};
 use crate::export::share::document::{Part, Sentence};
 use crate::judge::describe;
 use crate::judge::verdict::{self, label::quoted};
 use crate::language::outline::Outline;
+use crate::language::without_secrets;
 use crate::model::program::{Fault, FindingKind, Point, Promise, PromiseKind, Relation, Request, Scenario, Side};
 use crate::model::sql;
 use crate::search::kept_in_sweeps;
@@ -26,9 +26,8 @@ const GENERATED_UUID: &str = "00000000-0000-";
 
 pub(super) fn part(
     failures: &[Failure],
-    before: &CheckedDesign<'_>,
-    now: &CheckedDesign<'_>,
-    tables: &[DatabaseStorage],
+    (before, now): (&CheckedDesign<'_>, &CheckedDesign<'_>),
+    (words, storage): (&DesignWords<'_>, &Storage),
     language: Language,
 ) -> Option<Part> {
     failures.first()?;
@@ -44,7 +43,7 @@ pub(super) fn part(
     });
     let mut parts = vec![
         Part::text(texts::review_tests_start(language)),
-        Part::items(plan.inputs()),
+        Part::items(plan.inputs(words)),
         Part::text(texts::review_tests_end(language)),
         Part::items(usual.clone()),
         Part::text(texts::review_tests_faults(language)),
@@ -52,10 +51,7 @@ pub(super) fn part(
     ];
     // A relay brings repeats that the earlier design did not have.
     let is_sound = now.verdict().is_healthy() && now.doubts().is_empty();
-    let has_relay = tables
-        .iter()
-        .flat_map(|storage| &storage.outboxes)
-        .any(|outbox| !outbox.marks_first);
+    let has_relay = storage.requests.iter().any(|request| !request.marks_first);
     parts.extend((is_sound && has_relay).then(|| Part::text(texts::review_test_relays(language))));
     Some(Part::Folded(texts::review_tests(language).to_owned(), parts))
 }
@@ -105,15 +101,14 @@ struct TestPlan<'a> {
 
 impl TestPlan<'_> {
     /// The first rows, the inputs, and the faults of the text.
-    fn inputs(&self) -> Vec<String> {
-        let (outline, language) = (&self.now.outline, self.language);
-        let mut inputs = Vec::new();
-        for (owner, member) in [("database", "insert"), ("service", "at")] {
-            for declaration in outline.declared(owner) {
-                let lines = declaration.children.iter().filter(|line| line.is(member));
-                inputs.extend(lines.map(|line| format!("{}: `{}`", declaration.name(), on_one_line(outline, line))));
-            }
+    fn inputs(&self, words: &DesignWords<'_>) -> Vec<String> {
+        let (text, language) = (without_secrets(self.now.design.text), self.language);
+        let (outline, mut inputs) = (Outline::new(&text), Vec::new());
+        for database in outline.declared("database") {
+            let rows = database.children.iter().filter(|line| line.is("insert"));
+            inputs.extend(rows.map(|line| format!("{}: `{}`", database.name(), outline.code(&line.words))));
         }
+        inputs.extend(words.inputs());
         let program = &self.now.design.scenario.program;
         inputs.extend(
             self.now
@@ -126,7 +121,7 @@ impl TestPlan<'_> {
 
     fn test(&self, failure: &Failure, usual: &[String]) -> String {
         let language = self.language;
-        let earlier = texts::review_test_earlier(language, &failure.harm);
+        let earlier = texts::review_test_earlier(language, &failure.sentence);
         let steps = match &failure.cause {
             Cause::Crash { point, .. } => self.crash_test(failure, point, usual),
             Cause::Trial(condition) => Some(texts::review_test_trial(language, condition)),
@@ -155,7 +150,7 @@ impl TestPlan<'_> {
 
         let (place, words) = (
             place_of(&point.point, design.scenario, language),
-            handler_words(&handler, language),
+            handler.words(language),
         );
         let kill = texts::review_test_kill(language, &words, &place, &handler.service, &time);
         Some(match state.is_empty() {
@@ -182,7 +177,7 @@ impl TestPlan<'_> {
         let moved = || {
             let mut points = self.now.trace.crash_points.iter().filter(is_same);
             points.find(|other| {
-                failure.is_repeat() && matches!(self.now.request(other), Some(Request::CallOutside { .. }))
+                failure.worst().is_repeat() && matches!(self.now.request(other), Some(Request::CallOutside { .. }))
             })
         };
         match same {

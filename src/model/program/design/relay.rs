@@ -3,7 +3,7 @@
 use super::block::BlockFacts;
 use super::step::StepFacts;
 use super::variables::Derived;
-use crate::model::expression::Expr;
+use crate::model::expression::{ErrorClass, Expr};
 use crate::model::program::{AssignTarget, Instruction, Relation, Request, TriggerKind};
 
 pub(crate) struct RelayFacts<'p> {
@@ -14,6 +14,8 @@ pub(crate) struct RelayFacts<'p> {
     pub row: &'p str,
     /// The lines that send a row. Never empty.
     pub sends: Vec<u32>,
+    /// The field of a row that it notes after an error, to pass over the later rows of that item.
+    pub item_key: Option<&'p str>,
 }
 
 impl<'p> BlockFacts<'p> {
@@ -42,7 +44,26 @@ impl<'p> BlockFacts<'p> {
             source,
             row: self.row_variable(rows)?,
             sends,
+            item_key: self.code().find_map(|(pc, instruction)| match instruction {
+                Instruction::Append {
+                    value: Expr::Field(row, field),
+                    ..
+                } if rows.has(row) && !self.usual.contains(&pc) => Some(&**field),
+                _ => None,
+            }),
         })
+    }
+
+    /// True for a write that records the answer of a party which can decline, in one transaction with the mark of a row.
+    pub(super) fn records_answer(&self, write: &StepFacts<'p>, outbox: Relation) -> bool {
+        let expects_decline = |call: &StepFacts<'_>| {
+            let mut handlers = self.service.handlers_of(call.pc);
+            call.calls() && handlers.any(|handler| handler.classes == [ErrorClass::Refused])
+        };
+        let mut marks = self.steps.iter().filter(|step| step.changes_rows_of(outbox));
+        write.transaction().is_some()
+            && marks.any(|mark| mark.transaction() == write.transaction())
+            && self.before(write).iter().any(expects_decline)
     }
 
     /// A call without arguments counts if a loop makes it for each row.

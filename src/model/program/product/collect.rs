@@ -67,6 +67,8 @@ struct ProductEntry<'f> {
     defaults: Vec<(Clause, &'f str, &'f str)>,
     limits: Vec<(Clause, i64)>,
     caveat: Option<Clause>,
+    /// `sending` or `receiving`, for an entry that is advice and no rule.
+    advice: Option<&'f str>,
 }
 
 /// The source of an array of `(Product, ProductDetails)`, given names and texts of the files. Errors name file and line.
@@ -118,6 +120,13 @@ fn read_line<'f>(file: &mut ProductFile<'f>, line: usize, content: &'f str) -> R
         "sequence" => file.sequence = rest.parse().map_err(|_| "a number")?,
         "product" => file.title = rest,
         "rule" => file.entries.push(entry(line, Vec::new(), rest)?),
+        "advice" => {
+            let (topic, url) = rest.split_once(' ').ok_or("`sending` or `receiving`, and an address")?;
+            file.entries.push(ProductEntry {
+                advice: Some(topic),
+                ..entry(line, Vec::new(), url)?
+            });
+        }
         "supports" => {
             let clauses = rest.split(", ").map(clause).collect::<Option<Vec<_>>>();
             file.supports.extend(clauses.ok_or("clauses")?);

@@ -1,20 +1,17 @@
 //! Decides whether a design qualifies after its thorough check, and writes its offer.
 
 use super::Findings;
-use crate::base::value::Name;
 use crate::change::edits::design::candidate::Candidate;
 use crate::change::edits::design::swept::Swept;
 use crate::change::edits::offer::accepted_failure::AcceptedFailure;
+use crate::change::edits::offer::design_costs::DesignCosts;
 use crate::change::edits::offer::edited_services::EditedServices;
 use crate::change::edits::offer::service_cure::PartialResult;
 use crate::change::edits::offer::{Caveat, Offer, OfferKind};
 use crate::change::edits::rules::choices;
 use crate::change::edits::rules::shortlist::{self, OfferSlot, Shortlisted};
 use crate::change::edits::rules::{caveats, judgement, progress, vetoes};
-use crate::change::edits::table::{EditRole, EditTrait, Weaker};
-use crate::model::program::design::Design;
-use crate::model::program::value_flow::is_message_id;
-use crate::model::program::{EffectCount, Party, Program, Promise, PromiseKind, Request, Service};
+use crate::change::edits::table::{EditTrait, Weaker};
 use crate::search::{Assumption, CheckState, CrashOutcomes, DesignCheck, PointCount};
 
 impl Findings {
@@ -55,10 +52,7 @@ impl Findings {
             choice: None,
             answers_shown_failure: true,
             slow_lock: None,
-            borrowed_id: None,
-            relayed_call: None,
-            shares_transaction: false,
-            may_repeat: false,
+            design_costs: DesignCosts::default(),
             regressions: Vec::new(),
             doubts: Vec::new(),
             client_rules: Vec::new(),
@@ -108,8 +102,7 @@ impl Findings {
     }
 
     fn qualifies(&self, slot: OfferSlot, design: &Swept, offered: &Candidate, check: &DesignCheck) -> bool {
-        let is_whole_by_receiver = design.proposal().has(EditRole::Receiver) && design.holds();
-        let is_partial = slot.is_partial() && !is_whole_by_receiver;
+        let is_partial = slot.is_partial();
         let is_good = match slot {
             // Its design is the original.
             OfferSlot::PartialChoice(Weaker::AtLeastOne, _) => check.state() == CheckState::Done,
@@ -215,61 +208,16 @@ impl Findings {
             offer.remaining.insert(0, Caveat::WeakerPromise);
             offer.outcomes = design.outcomes.clone();
         }
-        if design.proposal().has(EditRole::Receiver) {
-            offer
-                .remaining
-                .insert(0, Caveat::RepeatsInQueue(self.original.duplicates_ended_by(design)));
-        }
         self.add_declared_features(&mut offer, offered);
         offer.partial_result = self.partial_result(slot, design);
         offer.services = EditedServices::of(design.proposal());
         offer.take_text(offered, &self.original.proposal().text);
-        let (before, after) = (Design::of(self.original.scenario()), Design::of(design.scenario()));
-        let known = borrowed_ids(&before);
-        let borrowed = borrowed_ids(&after).into_iter().find(|id| !known.contains(id));
-        offer.borrowed_id = borrowed.map(|(_, field)| field.clone());
-        let allows_repeats = |promise: &Promise| {
-            matches!(
-                promise.kind,
-                PromiseKind::Each {
-                    count: EffectCount::AtLeastOne,
-                    ..
-                }
-            )
-        };
-        offer.may_repeat = self.original.scenario().promises.iter().any(allows_repeats)
-            && design.proposal().has_trait(EditTrait::MayRepeat);
-        offer.shares_transaction = after.shares_more_transactions_than(&before);
-        offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
+        let may_repeat = design.proposal().has_trait(EditTrait::MayRepeat);
+        offer.design_costs = DesignCosts::between(self.original.scenario(), design.scenario(), may_repeat);
         offer
     }
 }
 
-/// An outside party or service that a new service calls.
-fn called_by_new_service(original: &Program, edited: &Program) -> Option<Name> {
-    let is_new = |service: &&Service| original.instance(&service.name, 1).is_none();
-    let mut requests = edited.services.iter().filter(is_new).flat_map(Service::requests);
-    let party = requests.find_map(|(.., request)| match *request {
-        Request::CallOutside { outside, .. } => Some(Party::Outside(outside)),
-        Request::CallService { service, .. } => Some(Party::Service(service)),
-        _ => None,
-    })?;
-    Some(edited.party_name(party).clone())
-}
-
 fn holds(offered: &Candidate, check: &DesignCheck) -> bool {
     check.holds() && offered.run.assessment.verdict.is_healthy()
-}
-
-/// The fields that an inbox stores although they are no id of a message, each with its service.
-fn borrowed_ids<'p>(design: &Design<'p>) -> Vec<(&'p Name, &'p Name)> {
-    let mut found = Vec::new();
-    for block in &design.blocks {
-        let ids = block.steps.iter().flat_map(|step| step.stored_ids());
-        let fields = ids
-            .filter_map(|id| block.name_of(id))
-            .filter(|field| !is_message_id(field));
-        found.extend(fields.map(|field| (&block.service.name, field)));
-    }
-    found
 }

@@ -44,9 +44,13 @@ fn details(file: &ProductFile<'_>) -> String {
     }));
     let caveat = |entry: &ProductEntry<'_>| Some(format!("(Clause::{:?}, {})", entry.caveat?, rule(entry)));
     let caveats = joined(file.entries.iter().filter_map(caveat));
+    let advice = joined(["sending", "receiving"].into_iter().map(|topic| {
+        let entry = file.entries.iter().find(|entry| entry.advice == Some(topic));
+        entry.map_or_else(|| "DocumentedRule::default()".to_owned(), rule)
+    }));
     format!(
         "ProductDetails {{ compared: {}, supports: &[{}], defaults: &[{defaults}], limits: &[{limits}], scenarios: &[{}], \
-         caveats: &[{caveats}], \
+         caveats: &[{caveats}], advice: [{advice}], \
          requests: {}, queue: {}, broker: {}, client: {} }}",
         file.settings.iter().any(|(name, _)| name == "compared"),
         clauses(&file.supports),
@@ -59,7 +63,9 @@ fn details(file: &ProductFile<'_>) -> String {
 }
 
 fn rules<'a, 'f>(file: &'a ProductFile<'f>) -> impl Iterator<Item = &'a ProductEntry<'f>> {
-    file.entries.iter().filter(|entry| entry.clauses.is_empty())
+    file.entries
+        .iter()
+        .filter(|entry| entry.clauses.is_empty() && entry.advice.is_none())
 }
 
 fn rule(entry: &ProductEntry<'_>) -> String {

@@ -1,0 +1,246 @@
+//! The changes beside the steps: tables, instances, keys, numbers, and the rules of queues and clients.
+//!
+//! Each design lists its settings. Those that only one of two lists has are told.
+
+use super::Instruction;
+use super::relays::StandardRelay;
+use crate::base::texts::{self, Language};
+use crate::base::translated::capitalised;
+use crate::change::bound::numbers;
+use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::words::encloses;
+use crate::change::edits::writing::inbox_lines::has_inbox_columns;
+use crate::language::outline::Words;
+use crate::model::program::{Exhausted, Program, TriggerKind};
+use crate::search::Assumption;
+
+#[derive(PartialEq)]
+struct Setting {
+    part: String,
+    /// Two values of one setting share it.
+    name: String,
+    text: String,
+}
+
+struct SettingList {
+    settings: Vec<Setting>,
+    language: Language,
+}
+
+pub(super) fn changed(
+    before: &Editable<'_>,
+    after: &Editable<'_>,
+    relays: &[StandardRelay<'_>],
+    language: Language,
+) -> Vec<Instruction> {
+    let old = SettingList::of(before, &StandardRelay::all(before), language);
+    let new = SettingList::of(after, relays, language);
+    let mut told = Vec::from_iter(
+        new.iter()
+            .filter(|setting| !old.contains(setting))
+            .map(|setting| (&setting.part, setting.text.clone())),
+    );
+    let is_gone = |setting: &&Setting| {
+        new.iter()
+            .all(|other| (&other.part, &other.name) != (&setting.part, &setting.name))
+    };
+    told.extend(
+        old.iter()
+            .filter(is_gone)
+            .map(|setting| (&setting.part, texts::review_setting_gone(language, &setting.text))),
+    );
+
+    let mut instructions: Vec<Instruction> = Vec::new();
+    for (part, text) in told {
+        let sentence = format!("{}.", capitalised(&text));
+        match instructions.iter_mut().find(|known| known.part == *part) {
+            Some(known) => known.text += &format!(" {sentence}"),
+            None => instructions.push(Instruction::about(part, sentence)),
+        }
+    }
+    // Several queues often get the same rule.
+    instructions.dedup_by(|next, earlier| {
+        let is_alike = next.text == earlier.text;
+        if is_alike {
+            earlier.part += &format!(", {}", next.part);
+        }
+        is_alike
+    });
+    instructions
+}
+
+impl SettingList {
+    fn of(editable: &Editable<'_>, relays: &[StandardRelay<'_>], language: Language) -> Vec<Setting> {
+        let mut list = SettingList {
+            settings: Vec::new(),
+            language,
+        };
+        let program = &editable.scenario.program;
+        list.add_services(editable, relays);
+        list.add_tables(editable, relays);
+        list.add_brokers(program);
+        for assumption in Assumption::all(program) {
+            if let Assumption::IdempotencyKey { party, key } = assumption {
+                list.add(&party, "key", &key);
+            }
+        }
+        for number in numbers(editable.text, editable.scenario) {
+            let path = editable.path_to(number.line);
+            let is_of_relay = relays
+                .iter()
+                .any(|relay| path.iter().any(|line| line.line == relay.trigger().line));
+            let owner = path.iter().rfind(|line| {
+                ["service", "queue", "topic", "outside"]
+                    .iter()
+                    .any(|word| line.is(word))
+            });
+            if let Some(owner) = owner.filter(|_| number.is_written() && !is_of_relay) {
+                list.settings.push(Setting {
+                    part: owner.name().to_owned(),
+                    name: number.label(language),
+                    text: format!("{}: {}", number.label(language), number.shown_value(language)),
+                });
+            }
+        }
+        list.settings
+    }
+
+    fn add(&mut self, part: &str, name: &str, value: &dyn std::fmt::Display) {
+        self.settings.push(Setting {
+            part: part.to_owned(),
+            name: name.to_owned(),
+            text: texts::review_setting(self.language, name, value).to_string(),
+        });
+    }
+
+    fn add_if(&mut self, is_set: bool, part: &str, name: &str) {
+        if is_set {
+            self.add(part, name, &"");
+        }
+    }
+
+    fn add_services(&mut self, editable: &Editable<'_>, relays: &[StandardRelay<'_>]) {
+        let program = &editable.scenario.program;
+        for ((index, service), block) in (0..).zip(&program.services).zip(editable.declared("service")) {
+            let name = &*service.name;
+            if service.instances > 1 {
+                self.add(name, "instances", &service.instances);
+            }
+            let databases = service
+                .databases
+                .iter()
+                .map(|database| &*program.databases[usize::from(*database)].name);
+            if !service.databases.is_empty() && !relays.iter().any(|relay| encloses(block, relay.trigger())) {
+                self.add(name, "database", &Vec::from_iter(databases).join("`, `"));
+            }
+            for (trigger, kind) in (0..).zip(service.triggers.iter().map(|trigger| &trigger.kind)) {
+                let TriggerKind::Receive { prefetch, .. } = kind else {
+                    continue;
+                };
+                let intake = program.settings.intake(index, trigger);
+                let counts = [
+                    (
+                        "prefetch",
+                        editable
+                            .block_at(service.triggers[usize::from(trigger)].line)
+                            .filter(|line| line.words.has("prefetch"))
+                            .map(|_| *prefetch),
+                    ),
+                    ("batch", intake.batch),
+                    ("handlers", Some(intake.handlers).filter(|count| *count > 1)),
+                ];
+                for (setting, count) in counts {
+                    count.inspect(|count| self.add(name, setting, count));
+                }
+            }
+            // Without a line of its own, a client has the defaults of its product.
+            let clients = program
+                .settings
+                .clients
+                .get(usize::from(index))
+                .into_iter()
+                .flatten()
+                .zip(&program.brokers);
+            for (client, broker) in clients {
+                if block
+                    .children
+                    .iter()
+                    .any(|line| line.is("client") && line.name() == &*broker.name)
+                {
+                    self.add(
+                        name,
+                        if client.starts_at_end {
+                            "starts-at-end"
+                        } else {
+                            "starts-at-beginning"
+                        },
+                        &"",
+                    );
+                    self.add_if(!client.reads_uncommitted, name, "reads-committed");
+                    self.add_if(client.idempotent, name, "idempotent");
+                    self.add_if(client.retries.is_none(), name, "no-retries");
+                    self.add_if(
+                        client.auto_commit.is_some() && !client.commits_finished,
+                        name,
+                        "auto-commit",
+                    );
+                }
+            }
+        }
+    }
+
+    /// The SQL of the review has the tables of the standard relays, and the inboxes that an edit has written.
+    fn add_tables(&mut self, editable: &Editable<'_>, relays: &[StandardRelay<'_>]) {
+        for table in editable.tables() {
+            if has_inbox_columns(&table) || relays.iter().any(|relay| relay.table() == table.relation) {
+                continue;
+            }
+            for statement in editable.statements_of(&table) {
+                let create = if statement.is("table") { "create " } else { "" };
+                let name = if statement.line == table.declaration.line {
+                    table.name()
+                } else {
+                    editable.code(&statement.words)
+                };
+                self.settings.push(Setting {
+                    part: table.database.name().to_owned(),
+                    name,
+                    text: texts::review_setting(
+                        self.language,
+                        "schema",
+                        &format!("{create}{}", editable.code(&statement.words)),
+                    )
+                    .to_string(),
+                });
+            }
+        }
+    }
+
+    fn add_brokers(&mut self, program: &Program) {
+        for broker in &program.brokers {
+            broker
+                .product
+                .inspect(|product| self.add(&broker.name, "product", &product.title));
+        }
+        for topic in &program.topics {
+            let queues = topic
+                .queues
+                .iter()
+                .map(|queue| &*program.queues[usize::from(*queue)].name);
+            self.add(&topic.name, "topic", &Vec::from_iter(queues).join("`, `"));
+        }
+        for ((index, queue), settings) in (0..).zip(&program.queues).zip(&program.settings.queues) {
+            let (name, rules) = (&*queue.name, &queue.rules);
+            self.add_if(program.sources_of_dead_letters(index).next().is_none(), name, "queue");
+            self.add_if(matches!(queue.exhausted, Exhausted::Dead(_)), name, "dead-letters");
+            self.add_if(!rules.stores_messages() || rules.volatile, name, "volatile");
+            self.add_if(rules.grouped, name, "grouped");
+            self.add_if(rules.capacity.is_some() && settings.drops_oldest, name, "drops-oldest");
+            rules.capacity.inspect(|capacity| self.add(name, "capacity", capacity));
+            rules
+                .partitions
+                .filter(|count| *count > 1)
+                .inspect(|count| self.add(name, "partitions", count));
+        }
+    }
+}

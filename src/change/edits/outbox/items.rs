@@ -1,0 +1,77 @@
+//! Finds the *item* of a request: the order, booking or account that it is about. A relay keeps the order of the rows of one item.
+
+use crate::base::value::Name;
+use crate::change::edits::reading::editable::Editable;
+use crate::language::outline::Word;
+use crate::model::expression::Expr;
+use crate::model::program::{CAUSE, OWN, PromiseKind, Relation};
+
+/// A field of a message or call, or an argument of a handler.
+pub(super) struct Field<'d> {
+    pub name: &'d str,
+    pub kind: String,
+    pub value: &'d [Word<'d>],
+}
+
+/// The value that names the item. `None` if no field has one, or if a promise asks for an order across items.
+pub(super) fn item_of<'d>(editable: &Editable<'_>, target: &str, fields: &[Field<'d>]) -> Option<&'d [Word<'d>]> {
+    let promises = &editable.scenario.promises;
+    let order = promises.iter().find_map(|promise| match &promise.kind {
+        PromiseKind::InOrder { set, per, .. } => Some((set.relation, per)),
+        _ => None,
+    });
+    let columns = match order {
+        Some((relation, per)) => columns_in(editable, relation, per.as_ref()?.fields_of(OWN)),
+        None if let Some(key) = fields.iter().find(|field| field.name == "key") => return stored(key.value),
+        None => columns_of_causes(editable),
+    };
+
+    columns.into_iter().find_map(|(relation, column)| {
+        let is_equal = |field: &&Field<'_>| editable.has_value_of((target, field.name), (relation, column));
+        if let Some(field) = fields.iter().find(is_equal) {
+            return stored(field.value);
+        }
+        // An id such as `'evt-' || id` ends with its item.
+        let mut made = fields
+            .iter()
+            .filter(|field| editable.comes_from((target, field.name), (relation, column)));
+        made.find_map(|field| match field.value {
+            [_prefix, sign, item @ ..] if sign.is("||") && !item.iter().any(|word| word.is("||")) => stored(item),
+            _ => None,
+        })
+    })
+}
+
+/// The columns by which the promises find their causes. A copy comes first, because it needs the changes of a row in their order.
+fn columns_of_causes<'s>(editable: &Editable<'s>) -> Vec<(Relation, &'s Name)> {
+    let (mut of_copies, mut others) = (Vec::new(), Vec::new());
+    let read_by = |relation, matching: &'s Expr| columns_in(editable, relation, matching.fields_of(CAUSE));
+    for promise in &editable.scenario.promises {
+        match &promise.kind {
+            PromiseKind::Agree { cause, matching, .. } => of_copies.extend(read_by(cause.relation, matching)),
+            PromiseKind::Each { cause, matching, .. } => others.extend(read_by(cause.relation, matching)),
+            _ => {}
+        }
+    }
+    [of_copies, others].concat()
+}
+
+/// The first column of a unique key comes first: beside it, a version only tells the changes of one item apart.
+fn columns_in<'s>(editable: &Editable<'_>, relation: Relation, names: Vec<&'s Name>) -> Vec<(Relation, &'s Name)> {
+    let schema = editable.scenario.program.table_schema(relation.source());
+    let leads_key = |name: &&Name| {
+        schema.is_some_and(|schema| {
+            schema
+                .uniques
+                .iter()
+                .any(|key| key.columns.first().copied() == schema.column(name))
+        })
+    };
+    let (keys, others): (Vec<_>, Vec<_>) = names.into_iter().partition(leads_key);
+    Vec::from_iter(keys.into_iter().chain(others).map(|name| (relation.source(), name)))
+}
+
+/// `None` for a value that calls a function or selects, since it could differ from that of its field.
+fn stored<'d>(value: &'d [Word<'d>]) -> Option<&'d [Word<'d>]> {
+    (!value.iter().any(|word| word.is("(") || word.is("self"))).then_some(value)
+}
