@@ -2,9 +2,7 @@
 
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
-use crate::catalog::scenarios;
 use crate::engine::simulation;
-use crate::language::fault_lines::design_lines;
 use crate::language::outline::Outline;
 use crate::language::{self, Diagnostic, Fix};
 use crate::model::expression::Failure;
@@ -21,11 +19,6 @@ pub enum TextError {
         database: Name,
         failure: Failure,
     },
-}
-
-/// True for the text of a preset, with any faults.
-pub(crate) fn is_preset(text: &str, scenario: &Scenario) -> bool {
-    scenarios::find(&scenario.id).is_some_and(|preset| design_lines(preset.text) == design_lines(text))
 }
 
 /// Reads a scenario.

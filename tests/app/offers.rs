@@ -182,8 +182,8 @@ fn the_comment_has_the_offer_before_it_is_taken_and_its_steps_afterwards() {
         "{offered}"
     );
     let made = comment(&mut model);
-    let counts = "Before: Duplicate, 6 of 7 crash points hold. After the change: 8 of 8 crash points hold.";
-    assert!(made.contains(counts) && made.contains("into the inbox"), "{made}");
+    let counts = "Before: Duplicate, 6 of 7 crash points hold. After the change: All 8 crash points hold, and";
+    assert!(made.contains(counts) && made.contains("in `inbox`"), "{made}");
 }
 
 #[test]

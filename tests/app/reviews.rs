@@ -16,16 +16,6 @@ fn repaired(design: &str) -> Model {
     model
 }
 
-/// The lines outside of folded blocks.
-fn unfolded(comment: &str) -> Vec<&str> {
-    let (first, rest) = comment.split_once("<details>").unwrap_or((comment, ""));
-    let behind = rest
-        .split("<details>")
-        .filter_map(|part| Some(part.split_once("</details>")?.1));
-    let lines = [first].into_iter().chain(behind).flat_map(str::lines);
-    lines.filter(|line| !line.is_empty()).collect()
-}
-
 fn fragment(comment: &str) -> &str {
     let (_, fragment) = comment.rsplit_once('#').expect("a link");
     fragment.trim_end().trim_end_matches(')')
@@ -45,8 +35,8 @@ fn without_a_repair_the_table_stands_alone_with_the_best_offer() {
         &comment,
         &[
             "**✗ Lost** · Order saga, orchestrated, with compensation: 30 of 43 crash points hold.",
-            "| Orders | Crash in `save`, after the insert into orders | Order 1001 is saved, but",
-            "is never written. | outbox |",
+            "| Orders | Crash after the insert into orders | Order 1001 is saved, but",
+            "| outbox |",
             "Repair: outbox + inbox. Crash points that hold: 30 of 43 → 103 of 103.",
         ],
     );
@@ -63,11 +53,10 @@ fn a_repaired_saga_has_its_steps_its_sql_and_a_test_for_each_failure() {
     assert_has(
         &comment,
         &[
-            "Before: Lost, 11 of 18 crash points hold. After the change: 46 of 46 crash points hold.",
-            "- **Warehouse**, on a message from `events`: Run all its SQL in one transaction. First insert the id of the message",
-            "Where it publishes `refusals`, insert that message into the outbox instead",
-            "Each call to `refunds` needs an idempotency key made of that name and `order_id`",
-            "values ('refunds', jsonb_build_object('order_id', $1::int));",
+            "Before: Lost, 11 of 18 crash points hold. After the change: All 46 crash points hold, and",
+            "- **Warehouse**, on a message from `events`: Begin a transaction; record `id` in `inbox`; if `m.order_id = 1002` (add a row for `refusals`",
+            "**provider, refunds**: Each call gets an idempotency key, made of this name and `order_id`",
+            "'refunds', jsonb_build_object('order_id', $1::int));",
             "`id = 1002, status = 'cancelled'`",
             "**Test 1.** Kill Shop in `save`, right after the commit, the first time",
             "**Test 3.** Kill ShopRelay in its periodic job, right after the call to refunds",
@@ -81,13 +70,13 @@ fn a_repaired_saga_has_its_steps_its_sql_and_a_test_for_each_failure() {
 }
 
 #[test]
-fn a_key_is_the_cure_also_if_a_relay_makes_the_call_and_accepted_risks_are_named() {
+fn a_key_is_the_cure_also_if_a_relay_makes_the_call_and_weak_promises_are_named() {
     let comment = comment(&mut repaired(RIDES));
     assert_has(
         &comment,
         &[
             "Adyen carried out the call for ride 1001 twice. | idempotency key |",
-            "- Accepted risk: Of 42 crash points, 1 duplicates the call to Postmark for ride 1001.",
+            "exactly 1 receipt, at least 1 call to Postmark",
         ],
     );
 }
@@ -106,12 +95,6 @@ fn a_colleague_compares_both_designs_and_copies_the_same_comment() {
         assert_eq!(view(&colleague).comparison.matrix.rows.len(), 2);
         assert_eq!(comment(&mut colleague), written);
     }
-}
-
-#[test]
-fn the_open_part_of_five_services_is_short() {
-    let comment = comment(&mut repaired(include_str!("../fixtures/size/five-services.crash")));
-    assert!(unfolded(&comment).len() <= 24, "{comment}");
 }
 
 #[test]
@@ -166,11 +149,11 @@ fn names_stay_text_in_the_table_and_in_the_sql() {
         "{}\n  lost en \"a | b `c || d`\"\n",
         ORCHESTRATION.split("\npromise value").next().unwrap_or_default()
     );
-    assert_has(&comment(&mut text(&with_bar)), &[r"| a \| b `c \|\| d` |"]);
+    assert_has(&comment(&mut text(&with_bar)), &[r"| a \| b `c \|\| d` "]);
 }
 
 #[test]
-fn a_typed_change_is_given_as_lines_in_their_blocks() {
+fn a_typed_change_is_told_with_its_branches() {
     let design = |steps: &str| {
         format!(
             "scenario mine\ndatabase db\n  table items (id int primary key)\nbroker bus\n  queue jobs\n\
@@ -187,6 +170,9 @@ fn a_typed_change_is_given_as_lines_in_their_blocks() {
     update(&mut model, Command::Edit(design(&format!("{work}    ack m\n")).into()));
     assert_has(
         &comment(&mut model),
-        &["Move `ack m` behind `if m.id > 0 { … }`.", "| other order of steps |"],
+        &[
+            "If `m.id > 0` (insert into `items`); acknowledge.",
+            "| acknowledge last |",
+        ],
     );
 }

@@ -127,7 +127,7 @@ fn the_repaired_shop_is_sent_and_received_under_its_new_name_with_its_run_in_sig
     let mut model = preset("O1");
     apply(&mut model, "outbox");
     update(&mut model, ResultMessage::Accept(AdviceAction::ShowFailure));
-    apply(&mut model, "inbox");
+    apply(&mut model, "Accept");
     let mut received = open_at(&view(&model).share.fragment);
     for model in [&mut model, &mut received] {
         let shown = view(model);
@@ -234,7 +234,7 @@ fn a_fault_that_comes_after_a_repair_leaves_the_counts_of_the_exports_true() {
     let mut model = preset("O1");
     apply(&mut model, "outbox");
     let comment = crate::offers::comment(&mut model);
-    assert!(comment.contains("| Relay | Crash in its periodic job"), "{comment}");
+    assert!(comment.contains("| Relay | Crash after the publish"), "{comment}");
     let text = format!("{}lose reply Relay.publish-events.1\n", model.session.text);
     update(&mut model, Command::Edit(text.into()));
     let comment = crate::offers::comment(&mut model);

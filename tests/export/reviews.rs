@@ -158,7 +158,7 @@ fn a_changed_queue_is_told_in_words() {
 fn a_promise_that_was_always_weak_is_no_accepted_risk() {
     let poison = input("poison").replace("broker bus", "broker bus like sqs");
     let review = review(&poison, &with_offer(&poison, 1));
-    assert_has(&review, &["at least 1 mail", "holds up only its own item"]);
+    assert_has(&review, &["at least 1 call to mail", "holds up only its own item"]);
     assert!(!review.contains("Accepted risk"), "{review}");
 }
 

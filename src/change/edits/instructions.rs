@@ -6,7 +6,8 @@
 //! | module | tells |
 //! |---|---|
 //! | `steps` | the steps of a handler, in their order |
-//! | `relays` | the relays that an edit has written, and the tables that deploy them |
+//! | `relays`, `relay_steps` | the relays that an edit has written |
+//! | `storage` | their outboxes, and the inboxes, for the SQL |
 //! | `brokers` | how to send, acknowledge and fail on the broker of the design |
 //! | `settings` | instances, tables, keys, and the rules of queues and clients |
 //! | `made_edits` | the named edits that the change contains, and their costs |
@@ -16,14 +17,16 @@ mod brokers;
 mod handler_name;
 mod made_edits;
 mod promises;
+mod relay_steps;
 mod relays;
 mod settings;
 mod steps;
+mod storage;
 
 pub(crate) use brokers::on_each_product;
 pub(crate) use handler_name::HandlerName;
 pub(crate) use made_edits::MadeEdit;
-pub(crate) use relays::{Storage, StoredRequest};
+pub(crate) use storage::{Storage, StoredRequest};
 
 use super::reading::editable::Editable;
 use crate::base::texts::{self, Language};
@@ -97,7 +100,7 @@ impl<'t> DesignWords<'t> {
                 .any(|(_, handler)| editable.path_to(line.line)[1].line == handler.line)
         };
         relays.retain(|relay| is_touched(relay.trigger()) || relay.inserts().iter().any(|insert| is_touched(insert)));
-        instructions.extend(relays::instructions(editable, &before.editable, &relays, language));
+        instructions.extend(relay_steps::instructions(editable, &before.editable, &relays, language));
         changed.extend(
             relays
                 .iter()

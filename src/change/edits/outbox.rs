@@ -24,7 +24,7 @@ mod waiting;
 
 pub(super) use declines::with_decline_stored;
 pub(super) use leaving::sent_directly;
-pub(super) use new::{mark, poll};
+pub(super) use new::{lines_for_items, mark, poll};
 
 use super::reading::editable::Editable;
 use super::reading::handler::Handler;

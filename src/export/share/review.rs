@@ -17,10 +17,12 @@ pub use checks::ReviewChecks;
 use super::document::{self, Part, Sentence};
 use super::{AnswerTask, CommentLink, sign, with_only_crash};
 use crate::base::texts::{self, Language};
+use crate::catalog::scenarios;
 use crate::change::edits::instructions::{DesignWords, Instruction, MadeEdit};
 use crate::change::edits::{DiffLine, Offer};
 use crate::export::link::{self, BEFORE_MARK, LinkError, PlayHead, SharedComparison, SharedScenario, SharedView};
 use crate::judge::load;
+use crate::language::fault_lines::design_lines;
 use crate::language::without_secrets;
 use crate::model::draft::Draft;
 use crate::model::program::Scenario;
@@ -39,8 +41,10 @@ pub struct Review {
 impl Review {
     /// False for a story, and for a run that came as a link: they get the short comment.
     pub(crate) fn is_for(text: &str, scenario: &Scenario, is_linked: bool) -> bool {
+        let preset = scenarios::find(&scenario.id);
+        let is_story = preset.is_some_and(|preset| design_lines(preset.text) == design_lines(text));
         let is_shared_run = is_linked && !scenario.faults.is_empty();
-        !load::is_preset(text, scenario) && !is_shared_run
+        !is_story && !is_shared_run
     }
 
     /// The task and the checks must have ended. `link_to` completes the part of an address behind `#`.

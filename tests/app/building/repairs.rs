@@ -88,7 +88,12 @@ fn repair_rounds(model: &mut Model, additions: usize) -> Result<usize, String> {
     let mut weakened = text.lines().filter(|line| line.starts_with("promise at "));
     let mut databases = text.split("\ndatabase ");
     match () {
-        () if weakened.any(|line| !line.starts_with("promise at least one mail")) => Err("a weaker promise".to_owned()),
+        () if weakened.any(|line| {
+            !line.starts_with("promise at least one mail") && !line.starts_with("promise at least one bus.")
+        }) =>
+        {
+            Err("a weaker promise".to_owned())
+        }
         () if promises(text) != promises(&start) => Err("another number of promises".to_owned()),
         () if databases.any(|lines| lines.matches("table outbox").count() > 1) => Err("a second outbox".to_owned()),
         () => held_up_by_other_item(text).map_or(Ok(taken.len()), Err),

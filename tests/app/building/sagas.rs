@@ -300,7 +300,7 @@ fn a_job_does_its_work_its_requests_and_its_mark_in_one_transaction() {
     assert_ends_green(&mut model, 1);
     assert_has_lines(
         &model,
-        "      begin\n      insert into bookings (order_id) values (:row.id)\n      insert into outbox (order_id) values (:row.id)\n      update orders",
+        "      begin\n      insert into bookings (order_id) values (:row.id)\n      insert into outbox (item_key, order_id) values (:row.id, :row.id)\n      update orders",
     );
 
     add(&mut model, &job, "provider");
@@ -318,7 +318,7 @@ fn a_job_that_an_answer_can_overtake_stores_its_requests() {
     assert_ends_green(&mut model, 1);
     assert_has_lines(
         &model,
-        "insert into outbox (target, order_id) values ('carrier', :row.id)",
+        "insert into outbox (target, item_key, order_id) values ('carrier', :row.id, :row.id)",
     );
 }
 
@@ -424,9 +424,9 @@ fn the_review_of_a_built_saga_compares_it_with_its_last_addition() {
     let review = crate::offers::comment(&mut model);
     let steps = Vec::from_iter(review.lines().filter(|line| line.starts_with("- **")));
     assert!(
-        steps[0].starts_with("- **Shop**, in `save`: Run all its SQL in one transaction."),
+        steps[0].starts_with("- **Shop**, in `save`: Begin a transaction; insert into `orders`; add a row"),
         "{review}"
     );
-    assert!(steps[1].starts_with("- **Relay**: "), "{review}");
+    assert!(steps[1].starts_with("- **ShopRelay**: "), "{review}");
     assert!(review.contains("still open: inbox"), "{review}");
 }

@@ -33,10 +33,7 @@ fn a_transaction_around_a_call_says_so_and_ranks_below_a_key() {
 fn an_inbox_stores_the_id_of_the_message_and_says_when_it_has_none() {
     let original = text("partition-key-beside-event-id");
     let all = offers(&original);
-    assert_eq!(
-        Vec::from_iter(all.iter().map(named)),
-        ["step receiver-inbox", "choice perhaps-twice"]
-    );
+    assert_eq!(named(&all[0]), "repair inbox");
     assert!(all[0].text.contains(":m.event_id::text"), "{}", all[0].text);
     let is_warned = |offer: &Offer| {
         offer

@@ -17,7 +17,7 @@ fn the_usual_cure_is_the_first_offer() {
         (text("row-that-always-fails"), "repair park-row"),
         (text("two-messages-one-id"), "repair own-id"),
         (text("publish-behind-branch"), "repair outbox"),
-        (text("relay-on-rabbitmq"), "step receiver-inbox"),
+        (text("relay-on-rabbitmq"), "choice perhaps-twice"),
         (preset("P8").to_owned(), "repair group-by-key"),
     ] {
         assert_eq!(named(&first(&text)), expected, "{text}");

@@ -456,8 +456,8 @@ fn a_sibling_is_offered_where_no_edit_holds() {
 fn an_outbox_keeps_the_order_of_the_requests() {
     let (offers, _) = searched(CHECKOUT);
     let relayed = "
-    insert into outbox (target, order_id, amount) values ('card', 7, 50)
-    insert into outbox (target, order_id, amount) values ('mail', 7, 0)
+    insert into outbox (target, item_key, order_id, amount) values ('card', 7, 7, 50)
+    insert into outbox (target, item_key, order_id, amount) values ('mail', 7, 7, 0)
     commit";
     assert!(offers[0].text.contains(relayed), "{}", offers[0].text);
 }

@@ -23,8 +23,8 @@ fn assert_gets_outbox_and_inbox(text: &str) -> String {
 fn a_relay_makes_the_call_and_the_called_service_gets_an_inbox() {
     let repaired = assert_gets_outbox_and_inbox(&text("call-a-service"));
     for lines in [
-        "table outbox (position serial primary key, order_id int, sent boolean not null default false)",
-        "    insert into outbox (order_id) values (:id)\n    commit\n",
+        "table outbox (position serial primary key, item_key text not null, order_id int, sent boolean not null default false)",
+        "    insert into outbox (item_key, order_id) values (:id, :id)\n    commit\n",
         "      call Billing.request(row.order_id)\n",
         "values ('Billing', :order_id::text)",
     ] {

@@ -14,7 +14,7 @@ fn several_flaws_are_mended_at_once_up_to_an_unread_queue() {
         assert!(steps.len() <= 4, "{steps:?}");
     }
     let names = Vec::from_iter(steps.iter().map(|(name, _)| name));
-    assert_eq!(names, ["step outbox + inbox + idempotency-key", "step receiver-inbox"]);
+    assert_eq!(names, ["step outbox + inbox + idempotency-key", "choice perhaps-twice"]);
     assert_eq!(
         steps[0].1,
         "WarehouseRelay can still send a message to events6 twice. Everything else is mended."

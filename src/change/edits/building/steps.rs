@@ -11,6 +11,7 @@ use crate::change::edits::reading::outbox::{Outbox, outboxes};
 use crate::change::edits::writing::declaring::{behind_last, new_database, new_service};
 use crate::language::edit::insert_promise;
 use crate::language::outline::{Block, Splice};
+use crate::model::program::design::BlockFacts;
 use crate::model::program::inputs::ServiceInput;
 use crate::model::program::part::Part;
 use crate::model::program::product::Clause;
@@ -81,12 +82,13 @@ fn draft(editable: &Editable<'_>, place: &Place<'_>, target: Target) -> Option<D
     let is_write = target.part.starts_with("table:");
     let mut splices = Vec::new();
     for anchor in &place.anchors {
-        splices.extend(with_statement(
-            editable,
-            anchor,
-            &(target.statement)(&anchor.value),
-            is_write,
-        )?);
+        let mut statement = (target.statement)(&anchor.value);
+        // A provider that refuses one row must not keep a job from its other rows.
+        let is_in_round = editable.path_to(anchor.line.line).iter().any(|owner| owner.is("for"));
+        if target.part.starts_with("outside:") && is_in_round && editable.is_run_by(anchor.line, BlockFacts::polls) {
+            statement += "\non error continue";
+        }
+        splices.extend(with_statement(editable, anchor, &statement, is_write)?);
     }
     // A new service can begin where the statement ends, and must come second.
     splices.extend(target.declaration);

@@ -6,6 +6,7 @@ use super::side_effects::{SideEffects, SlowLock, Writes, called_parties, writes_
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
 use crate::base::sorting::Inserting;
 use crate::base::value::Name;
+use crate::change::edits::outbox::lines_for_items;
 use crate::change::edits::read;
 use crate::change::edits::table::{EDITS, Edit, EditRole, EditTrait};
 use crate::engine::simulation::trace::Ended;
@@ -96,8 +97,11 @@ impl Proposal {
             && read(&text).is_some_and(|edited| {
                 Design::of(&edited).shares_more_transactions_than(&Design::of(&original.run.scenario))
             });
+        let new_lines = added
+            .len()
+            .saturating_sub(lines_for_items(&text).saturating_sub(lines_for_items(&original.proposal.text)));
         Proposal {
-            size: removed.len().max(added.len()) + edits.len() + blunt * BLUNT_SIZE + usize::from(spans_loop),
+            size: removed.len().max(new_lines) + edits.len() + blunt * BLUNT_SIZE + usize::from(spans_loop),
             edits,
             earlier_texts: [&*self.earlier_texts, &[self.text.as_str().into()]].concat(),
             text,

@@ -1,16 +1,25 @@
 //! Finds the *item* of a request: the order, booking or account that it is about. A relay keeps the order of the rows of one item.
 
 use crate::base::value::Name;
+use crate::catalog::scenarios;
 use crate::change::edits::reading::editable::Editable;
 use crate::language::outline::Word;
+use crate::language::parse_if_valid;
 use crate::model::expression::Expr;
-use crate::model::program::{CAUSE, OWN, PromiseKind, Relation};
+use crate::model::program::{CAUSE, OWN, PromiseKind, Relation, Scenario};
 
 /// A field of a message or call, or an argument of a handler.
 pub(super) struct Field<'d> {
     pub name: &'d str,
     pub kind: String,
     pub value: &'d [Word<'d>],
+}
+
+/// True for a preset that has gained no service or outside party. It is about one failure, so its relay stays as short as it can be.
+pub(super) fn is_story(scenario: &Scenario) -> bool {
+    let parties = |scenario: &Scenario| (scenario.program.services.len(), scenario.program.outsides.len());
+    let preset = scenarios::find(&scenario.id).and_then(|preset| parse_if_valid(preset.text));
+    preset.is_some_and(|preset| parties(&preset) == parties(scenario))
 }
 
 /// The value that names the item. `None` if no field has one, or if a promise asks for an order across items.

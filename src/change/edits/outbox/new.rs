@@ -57,6 +57,12 @@ for row in rows
     )
 }
 
+/// The lines by which the relays of a text go on with other items. They make an outbox no larger as a change.
+pub(in crate::change::edits) fn lines_for_items(text: &str) -> usize {
+    let [plain, with_items] = [false, true].map(|has_items| poll("", "", "", has_items).lines().count());
+    text.matches(&format!("append row.{ITEM_KEY} to failed")).count() * (with_items - plain)
+}
+
 pub(in crate::change::edits) fn mark(table: &str) -> String {
     format!("update {table} set sent = true where position = :row.position")
 }

@@ -1,12 +1,11 @@
 //! The rows that stand for some requests: their columns, their inserts, and the requests as the relay makes them.
 
-use super::items::{Field, item_of};
+use super::items::{Field, is_story, item_of};
 use crate::change::edits::reading::editable::{Editable, free, name_before_columns};
 use crate::change::edits::reading::outbox::{ITEM_KEY, InsertedRow, Outbox, TARGET};
 use crate::change::edits::reading::requests::{argument_type, called_handler, calls_service, parameters, target};
 use crate::change::edits::reading::words::{action, id_generator};
 use crate::change::edits::writing::blocks::in_sql;
-use crate::judge::load::is_preset;
 use crate::language::outline::{Block, Word, WordKind, Words};
 
 /// Columns that a new outbox has for itself.
@@ -81,9 +80,8 @@ impl<'d> Rows<'d> {
         for request in requests {
             rows.add(request)?;
         }
-        // A story is about one failure, and keeps its relay as short as it can be.
         let has_items = rows.rows.iter().all(|row| row.item.is_some());
-        if outbox.is_none() && has_items && !is_preset(editable.text, editable.scenario) {
+        if outbox.is_none() && has_items && !is_story(editable.scenario) {
             rows.item_column = Some(ITEM_KEY);
         }
         Some(rows)

@@ -15,6 +15,7 @@ use crate::judge::describe::reaches_people;
 use crate::judge::verdict::{BrokenHow, Verdict};
 use crate::model::program::FaultKind;
 use crate::model::program::FindingKind::{Blocked, Duplicate, Lost, Stuck};
+use crate::model::program::Scenario;
 use crate::search::WayToFail;
 use std::rc::Rc;
 
@@ -108,11 +109,16 @@ pub(super) fn is_choice(design: &Swept, weaker: Weaker) -> bool {
     holds_if_weakened(design, weaker) && !weakens_more_than_needed(design)
 }
 
-/// The choice for a party that reaches people must not also accept the failure of a party which has a cure.
+/// The choice for a repeat without a cure must not also accept the failure of a party which has a cure.
 fn weakens_more_than_needed(design: &Swept) -> bool {
-    let has_no_cure =
-        |promise: &usize| exactly_once_at(design.scenario(), *promise).is_some_and(|party| reaches_people(party));
+    let has_no_cure = |promise: &usize| repeats_without_cure(design.scenario(), *promise);
     design.broken.iter().any(has_no_cure) && !design.broken.iter().all(has_no_cure)
+}
+
+/// True for a promise whose repeats no edit of the design can prevent: at a party that reaches people, or in a queue that nobody reads.
+fn repeats_without_cure(scenario: &Scenario, promise: usize) -> bool {
+    exactly_once_at(scenario, promise).is_some_and(|party| reaches_people(party))
+        || is_once_in_unread_queue(scenario, promise)
 }
 
 /// An outside party that must get a key before the design is the choice "perhaps twice".
@@ -140,14 +146,10 @@ fn holds_if_weakened(design: &Swept, weaker: Weaker) -> bool {
         && design.broken.iter().all(is_elsewhere)
 }
 
-/// The number of promises that a design breaks, without those whose repeats no edit of it can prevent: at a party that reaches people,
-/// and in a queue that nobody reads.
+/// The number of promises that a design breaks, without those whose repeats have no cure.
 pub(super) fn other_flaws(design: &Swept) -> usize {
     let scenario = design.scenario();
-    let has_no_cure = |(promise, kind): &BrokenHow| {
-        let is_message = exactly_once_at(scenario, *promise).is_some_and(|party| reaches_people(party));
-        *kind == Duplicate && (is_message || is_once_in_unread_queue(scenario, *promise))
-    };
+    let has_no_cure = |(promise, kind): &BrokenHow| *kind == Duplicate && repeats_without_cure(scenario, *promise);
     let failures = design.failures().into_iter().filter(|failure| !has_no_cure(failure));
     let mut promises = Vec::from_iter(failures.map(|(promise, _)| promise));
     promises.dedup();

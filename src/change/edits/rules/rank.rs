@@ -23,6 +23,7 @@ pub(crate) enum OfferRank {
     Bundle,
     UnlikelyKey,
     PlainOtherDesign,
+    ChoiceAtQueue,
     Guess,
     CostlyStep,
     Choice,
@@ -78,6 +79,7 @@ const RANK_RULES: &[RankRule] = &[
         is_bundle_beside_plain_choice,
     ),
     ("choice-is-only-way", OfferRank::OnlyChoice, is_only_choice),
+    ("queue-has-no-reader", OfferRank::ChoiceAtQueue, is_choice_at_queue),
     (
         "design-assumes-nothing",
         OfferRank::PlainOtherDesign,
@@ -158,6 +160,15 @@ fn is_bundle_beside_plain_choice(ranked: &RankedOffer<'_>) -> bool {
 /// The party probably takes no idempotency key, and then nothing better exists.
 fn is_only_choice(ranked: &RankedOffer<'_>) -> bool {
     ranked.kind == OfferKind::Choice && ranked.list.is_choice_first
+}
+
+/// Whoever reads that queue must expect a repeat in any case.
+fn is_choice_at_queue(ranked: &RankedOffer<'_>) -> bool {
+    ranked
+        .offer
+        .choice
+        .as_ref()
+        .is_some_and(|choice| choice.first_party.is_none())
 }
 
 fn is_plain_other_design(ranked: &RankedOffer<'_>) -> bool {

@@ -331,11 +331,22 @@ fn other_designs(original: &Swept) -> Vec<&'static Preset> {
             .get(preset.id)
             .is_some_and(|count| count.points > 0 && count.holding == count.points)
     };
-    let variants = original.scenario().variants.iter().filter_map(|id| scenarios::find(id));
+    let variants_of =
+        |scenario: &Scenario| Vec::from_iter(scenario.variants.iter().filter_map(|id| scenarios::find(id)));
+    let mut variants = variants_of(original.scenario());
+    // The same design with another crash names only the story that it varies.
+    if let [story] = variants[..]
+        && !holds(&story)
+    {
+        variants = read(story.text).map_or_else(Vec::new, |story| variants_of(&story));
+    }
     let is_comparable =
         |preset: &&Preset| read(preset.text).is_some_and(|scenario| has_same_task(original.scenario(), &scenario));
-    let (mut comparable, others): (Vec<_>, Vec<_>) =
-        variants.filter(holds).take(OTHER_DESIGNS_MAX).partition(is_comparable);
+    let (mut comparable, others): (Vec<_>, Vec<_>) = variants
+        .into_iter()
+        .filter(holds)
+        .take(OTHER_DESIGNS_MAX)
+        .partition(is_comparable);
     comparable.extend(others);
     comparable
 }

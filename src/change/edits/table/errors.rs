@@ -1,6 +1,7 @@
 //! Edits of error handlers.
 
 use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::outbox::ITEM_KEY;
 use crate::change::edits::reading::words::{does, statements};
 use crate::language::outline::{Block, Splice, Word, Words};
 use crate::model::program::design::StepFacts;
@@ -11,7 +12,13 @@ use crate::model::program::{Instruction, Relation, Request};
 pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
     let retried = editable
         .triggers()
-        .filter(|trigger| editable.is_run_by(trigger, |pass| pass.polls() || pass.receives()));
+        .filter(|trigger| editable.is_run_by(trigger, |pass| pass.polls() || pass.receives()))
+        // Such a relay swallows no error: its row stays unsent.
+        .filter(|trigger| {
+            !editable.is_run_by(trigger, |pass| {
+                pass.relay().is_some_and(|relay| relay.item_key == Some(ITEM_KEY))
+            })
+        });
     let lines = retried.flat_map(|trigger| editable.lines_run_by(trigger));
     let handlers = lines.filter(|line| line.is("on") && can_fail_pass(editable, line));
     editable.each(handlers.filter_map(|handler| match handler.words.begins("on error") {

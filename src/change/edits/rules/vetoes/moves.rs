@@ -146,14 +146,14 @@ fn must_stay_in_order(first: &StepFacts<'_>, second: &StepFacts<'_>) -> bool {
 }
 
 /// A call has left its block, and an update came behind it. That update would report a call that is not made yet.
-/// A divided job has no other cure.
+/// A divided job has no other cure, and an update that leaves together with the call reports nothing too early.
 pub(super) fn relays_recorded_call(edit: &EditedBlock<'_>) -> bool {
     let [before, after] = [edit.before, edit.after].map(|block| block.steps.iter().filter(|step| step.calls()).count());
     let calls = edit.before.steps.iter().filter(|step| step.calls());
     let mut later = calls.flat_map(|call| edit.before.after(call));
-    after < before
-        && later.any(|step| !step.tables_with(WriteKind::Update).is_empty())
-        && !edit.before.is_divided_job(edit.all)
+    let updates = |step: &StepFacts<'_>| !step.tables_with(WriteKind::Update).is_empty();
+    let [had, has] = [edit.before, edit.after].map(|block| block.steps.iter().filter(|step| updates(step)).count());
+    after < before && later.any(updates) && has >= had && !edit.before.is_divided_job(edit.all)
 }
 
 /// A call has left its block, although its service can refuse it by `fail`, and so prevent a later write or commit.

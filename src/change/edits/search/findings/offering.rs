@@ -123,10 +123,12 @@ impl Findings {
         !is_number && design.is_no_known_cure(&self.original) && judgement::keeps_failure(&self.original, check)
     }
 
-    /// A queue may get a message twice only if nothing can prevent it.
+    /// A queue may get a message twice only if nothing can prevent it. A broker that drops copies does so only for some time.
     fn is_needless_choice(&self, slot: OfferSlot, design: &Swept) -> bool {
         let is_at_queue = matches!(slot, OfferSlot::Choice(_)) && choices::party_of_choice(design).is_none();
-        let is_repair = |offer: &Offer| offer.kind_if_checked() == OfferKind::Repair;
+        let is_repair = |offer: &Offer| {
+            offer.kind_if_checked() == OfferKind::Repair && !offer.has_trait(EditTrait::NeedsRareBroker)
+        };
         is_at_queue && self.offers.iter().any(is_repair)
     }
 
