@@ -154,7 +154,7 @@ edit-cost = { $edit ->
     [lock-rows] Ein Fehler oder Absturz vor dem Commit macht alle Änderungen seit der Sperre rückgängig. Andere Transaktionen warten auf diese Zeilen, ein Abbruch kann also zu spät kommen. Ein Vorgang, der immer fehlschlägt, kann die späteren aufhalten. Sperrt eine Transaktion in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen. Ändert ein aufgerufener Service diese Zeilen, blockiert er den Aufrufer.
     [send-after-commit] Schlägt die Anfrage fehl oder kommt ihr ein Absturz zuvor, bleiben die Änderungen committet und zeigen nicht, dass sie fehlt.
     [await-confirmation] Der Sender wird langsamer, und ein Senden, das immer fehlschlägt, kann seine spätere Arbeit aufhalten.
-    [outbox] Die Arbeit scheitert, wenn sich ihre Zeile nicht speichern lässt. Das Relay sendet später, sodass andere Nachrichten früher ankommen können, und es kann eine Zeile erneut senden. Eine Zeile, die immer scheitert, hält spätere auf.
+    [outbox] Die Arbeit scheitert, wenn sich ihre Zeile nicht speichern lässt. Das Relay sendet später, sodass andere Nachrichten früher ankommen können, und es kann eine Zeile erneut senden. Eine Zeile, die immer scheitert, wird endlos wiederholt, und andere können hinter ihr warten.
    *[other] { "" }
 }
 

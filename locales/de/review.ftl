@@ -65,6 +65,8 @@ review-promise-value = Am Ende gilt `{ $condition }`
 ## Was zu ändern ist
 
 review-changes = Was zu ändern ist
+review-handler-gone = diesen Handler entfernen
+review-namesake = Nr. { $number }
 review-harmful = Diese Änderungen schaden in dieser Form
 review-step = { $verb ->
     [begin] Transaktion beginnen
@@ -81,7 +83,6 @@ review-step = { $verb ->
     [read] `{ $name }` lesen
     [lock] `{ $name }` lesen und sperren
     [mark] die Zeile als gesendet markieren
-    [log] das Log schreiben
     [compute] `{ $name }` berechnen
     [publish] an `{ $name }` senden
     [publish-async] ohne zu warten an `{ $name }` senden
@@ -123,9 +124,9 @@ review-step-rows = { $count ->
     [one] Zeile für `{ $targets }` in `{ $outbox }` einfügen
    *[other] Zeilen für `{ $targets }` in `{ $outbox }` einfügen
 }
-review-relay-polls = Alle { $interval } die offenen Zeilen der Reihe nach senden.
+review-relay-polls = Alle { $interval } die offenen Zeilen der Outbox in `{ $databases }` der Reihe nach senden.
 review-relay-marks = { $held ->
-    [item] Eine Zeile markieren, sobald ihr Empfänger sie bestätigt hat. Scheitert eine Zeile, wird sie wiederholt und hält nur ihren eigenen Vorgang auf.
+    [item] Eine Zeile markieren, sobald ihr Empfänger sie bestätigt hat. Scheitert eine Zeile, wird sie wiederholt und hält nur ihren eigenen Vorgang auf (`item_key`).
    *[all] Eine Zeile markieren, sobald ihr Empfänger sie bestätigt hat. Scheitert eine Zeile, wird sie wiederholt und hält alle späteren auf.
 }
 review-relay-marks-first = Eine Zeile für `{ $target }` wird vor dem Senden markiert und committet, und nie wiederholt.
@@ -137,7 +138,7 @@ review-broker-sending = Der Broker muss eine Nachricht speichern, bevor er sie b
 review-broker-receiving = Nach einem Fehler: Rollback, und die Nachricht zurückgeben, damit sie erneut kommt.
 review-web-hook = Einen Webhook bestätigt die Antwort 200. Nach einem Fehler: Rollback, und mit 500 antworten.
 review-setting = { $name ->
-    [key] jeder Aufruf bekommt einen Idempotenzschlüssel aus diesem Namen und `{ $value }`
+    [key] jeder Aufruf hat `{ $value }` als Idempotenzschlüssel
     [instances] { $value } Instanzen
     [database] nutzt die Datenbank `{ $value }`
     [prefetch] ein Prefetch von { $value }
@@ -160,13 +161,15 @@ review-setting = { $name ->
     [partitions] { $value } Partitionen
    *[schema] das Schema enthält `{ $value }`
 }
-review-setting-gone = entfällt: { $setting }
+review-setting-gone = das entfällt: { $setting }
 
 ## Kosten und Annahmen
 
 review-costs = Was es kostet
 review-rests-on = Worauf das Ergebnis beruht
 review-risk = { $harm ->
+    [removed] Akzeptiertes Risiko: Zu `{ $effect }` wird nichts mehr versprochen.
+    [excused] Akzeptiertes Risiko: Das Versprechen zu `{ $effect }` deckt jetzt weniger Fälle ab.
     [lost] Akzeptiertes Risiko: Eine Störung kann { $effect } verhindern.
    *[twice] Akzeptiertes Risiko: Eine Störung kann { $effect } verdoppeln.
 }
@@ -180,17 +183,18 @@ review-sql-databases = { $count ->
     [one] In der Datenbank `{ $databases }`:
    *[other] In jeder der Datenbanken `{ $databases }`:
 }
-review-sql-insert = In der Transaktion der Arbeit, eine Zeile je Nachricht oder Aufruf. item_key nennt ihren Vorgang, etwa die Bestellung.
-review-sql-request = { $kind ->
+review-sql-insert = In der Transaktion der Arbeit, eine Zeile je Nachricht oder Aufruf. item_key nennt ihren Vorgang, etwa die Bestellung. event_id ist die ID einer Nachricht oder der Idempotenzschlüssel eines Aufrufs; teilt ein Anbieter seine Schlüssel zwischen Operationen, das Ziel voranstellen.
+review-sql-message = { $variable } ist die empfangene Nachricht
+review-sql-request = In { $database }: { $kind ->
     [call] { $service } ruft { $target } auf
    *[message] { $service } sendet an { $target }
 }: { $values }
-review-sql-fetch = Das Relay: eine Transaktion je Zeile, bis diese Abfrage keine mehr findet. Zwei Relays können nebeneinander laufen; jeder Vorgang behält seine Reihenfolge.
-review-sql-mark = Die Payload an ihr Ziel senden. Nach der Bestätigung die Zeile markieren, Commit.
+review-sql-fetch = Das Relay: eine Transaktion je Zeile, bis diese Abfrage keine mehr findet; dann Commit, und auf die nächste Abfrage warten. Zwei Relays können nebeneinander laufen; jeder Vorgang behält seine Reihenfolge.
+review-sql-mark = Die Payload an ihr Ziel senden. Hat eine Queue Partitionen oder Gruppen, ist item_key der Schlüssel der Nachricht. Nach der Bestätigung die Zeile markieren, Commit.
 review-sql-mark-first = Nur für { $targets }: die Zeile markieren, Commit, dann einmal senden und einen Fehler ignorieren.
 review-sql-wait = Scheitert das Senden, stattdessen die Zeile warten lassen, Commit. $2 ist der Fehler.
 review-sql-watch = Monitoring: das Alter der ältesten offenen Zeile
-review-sql-clean-outbox = Aufräumen, einmal am Tag
+review-sql-clean-outbox = Aufräumen, einmal am Tag, in einem beliebigen Job
 review-sql-inbox = Als Erstes in der Transaktion der Arbeit. $1 nennt den Handler, $2 ist die ID aus der Payload. Wird keine Zeile eingefügt, ist die Nachricht eine Wiederholung.
 review-sql-clean-inbox = Aufräumen, einmal am Tag. Eine ID muss bleiben, solange ihre Nachricht noch einmal kommen kann.
 
@@ -204,7 +208,7 @@ review-input-at = { $times ->
 }
 review-tests-end = Warten, bis keine Nachricht und keine Zeile einer Outbox mehr offen ist. Ohne Störung muss dann Folgendes vorhanden sein:
 review-tests-faults = Ein Absturz vor dem Commit macht nur die Transaktion rückgängig: Die Anfrage scheitert, oder die Nachricht kommt erneut. Ein Test beendet den Prozess deshalb nach dem Commit, oder im Relay, das den Schritt übernommen hat. Den Prozess sofort neu starten; der Broker stellt erneut zu, was nicht bestätigt wurde.
-review-test-relays = Außerdem jedes Relay nach jeder Art von Nachricht oder Aufruf hart beenden, bevor es die Zeile markiert. Das Ergebnis muss dasselbe sein wie ohne Störung, außer wo eine Wiederholung erlaubt ist.
+review-test-relays = Außerdem jedes Relay zwischen jeder Art von Nachricht oder Aufruf und dem Markieren ihrer Zeile hart beenden. Die Versprechen müssen trotzdem halten.
 review-test = Test { $number }.
 review-test-kill = { $service } hart beenden: { $handler }, direkt { $place }, beim { $time }. Mal.
 review-test-trial = Dafür sorgen, dass { $condition }.

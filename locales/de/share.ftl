@@ -11,6 +11,5 @@ share-open = Den Absturz selbst verschieben, im Simulator Crashpoint
 share-command = Selbst ausführen: { $command }
 share-still-allowed = Das kann weiterhin passieren, weil ein Versprechen es erlaubt:
 share-allowed-at = Von { $points } Absturzstellen: { $what }.
-share-promise-removed = Das Versprechen zu { $name } wurde entfernt.
 share-assumptions = Annahmen
 share-this-run-only = nur in diesem Lauf

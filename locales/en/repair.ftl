@@ -157,7 +157,7 @@ edit-cost = { $edit ->
     [lock-rows] A failure or a crash before the commit undoes all changes since the lock. Other transactions wait for these rows, so a cancellation can come too late. An item that always fails can hold up the later ones. A transaction that locks rows in the opposite order can deadlock with this one, and one of them is then aborted. A called service that changes these rows blocks its caller.
     [send-after-commit] If the request fails, or a crash comes before it, the changes stay committed and do not show that it is missing.
     [await-confirmation] The sender is slower, and a publish that keeps failing can hold up its later work.
-    [outbox] The work fails if its row cannot be stored. The relay sends later, so other messages can come first, and it can send a row again. A row that always fails holds up later ones.
+    [outbox] The work fails if its row cannot be stored. The relay sends later, so other messages can come first, and it can send a row again. A row that always fails is tried for ever, and others can wait behind it.
    *[other] { "" }
 }
 

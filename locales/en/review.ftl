@@ -75,6 +75,8 @@ review-promise-value = At the end, `{ $condition }`
 ## What to change
 
 review-changes = What to change
+review-handler-gone = remove this handler
+review-namesake = no. { $number }
 review-harmful = These changes do harm as they stand
 # Arguments: $name, $verb
 review-step = { $verb ->
@@ -92,7 +94,6 @@ review-step = { $verb ->
     [read] read `{ $name }`
     [lock] read and lock `{ $name }`
     [mark] mark the row as sent
-    [log] write the log
     [compute] compute `{ $name }`
     [publish] publish to `{ $name }`
     [publish-async] publish to `{ $name }` without waiting
@@ -138,9 +139,10 @@ review-step-rows = { $count ->
     [one] add a row for `{ $targets }` to `{ $outbox }`
    *[other] add rows for `{ $targets }` to `{ $outbox }`
 }
-review-relay-polls = Poll every { $interval }, and send the unsent rows in order.
+# Arguments: $databases, $interval
+review-relay-polls = Poll the outbox in `{ $databases }` every { $interval }, and send the unsent rows in order.
 review-relay-marks = { $held ->
-    [item] Mark a row once its receiver has confirmed it. A row that fails is tried again, and holds up only its own item.
+    [item] Mark a row once its receiver has confirmed it. A row that fails is tried again, and holds up only its own item (`item_key`).
    *[all] Mark a row once its receiver has confirmed it. A row that fails is tried again, and holds up all later ones.
 }
 review-relay-marks-first = A row for `{ $target }` is marked and committed before it is sent, and is never tried again.
@@ -154,7 +156,7 @@ review-broker-receiving = After an error, roll back and give the message back, s
 review-web-hook = To acknowledge a web hook, answer 200. After an error, roll back and answer 500.
 # Arguments: $name, $value
 review-setting = { $name ->
-    [key] each call gets an idempotency key, made of this name and `{ $value }`
+    [key] each call has `{ $value }` as its idempotency key
     [instances] { $value } instances
     [database] uses the database `{ $value }`
     [prefetch] a prefetch of { $value }
@@ -177,7 +179,7 @@ review-setting = { $name ->
     [partitions] { $value } partitions
    *[schema] the schema has `{ $value }`
 }
-review-setting-gone = no longer: { $setting }
+review-setting-gone = this is dropped: { $setting }
 
 ## Costs and assumptions
 
@@ -185,6 +187,8 @@ review-costs = What it costs
 review-rests-on = What it rests on
 # Arguments: $effect, $harm
 review-risk = { $harm ->
+    [removed] Accepted risk: nothing is promised about `{ $effect }` any more.
+    [excused] Accepted risk: the promise about `{ $effect }` now covers fewer cases.
     [lost] Accepted risk: a fault can lose { $effect }.
    *[twice] Accepted risk: a fault can repeat { $effect }.
 }
@@ -199,18 +203,19 @@ review-sql-databases = { $count ->
     [one] In the database `{ $databases }`:
    *[other] In each of the databases `{ $databases }`:
 }
-review-sql-insert = In the transaction of the work, one row for each message or call. item_key names what it is about, such as the order.
-# Arguments: $kind, $service, $target, $values
-review-sql-request = { $kind ->
+review-sql-insert = In the transaction of the work, one row for each message or call. item_key names what it is about, such as the order. event_id is the id of a message, or the idempotency key of a call; if a provider shares its keys among operations, put the target in front.
+review-sql-message = { $variable } is the received message
+# Arguments: $database, $kind, $service, $target, $values
+review-sql-request = In { $database }, { $kind ->
     [call] { $service } calls { $target }
    *[message] { $service } publishes to { $target }
 }: { $values }
-review-sql-fetch = The relay, one transaction for each row, until this finds none. Two relays can run side by side; each item stays in order.
-review-sql-mark = Send the payload to its target. Once that is confirmed, mark the row and commit.
+review-sql-fetch = The relay, one transaction for each row, until this finds none; then commit, and wait for the next poll. Two relays can run side by side; each item stays in order.
+review-sql-mark = Send the payload to its target. Where a queue has partitions or groups, item_key is the key of the message. Once that is confirmed, mark the row and commit.
 review-sql-mark-first = Only for { $targets }: mark the row, commit, then send it once, and ignore an error.
 review-sql-wait = If the sending fails, let the row wait instead, and commit. $2 is the error.
 review-sql-watch = Monitoring: the age of the oldest unsent row
-review-sql-clean-outbox = Clean-up, once a day
+review-sql-clean-outbox = Clean-up, once a day, in any job
 review-sql-inbox = First in the transaction of the work. $1 names the handler, $2 is the id from the payload. If it inserts no row, the message is a repeat.
 review-sql-clean-inbox = Clean-up, once a day. Keep an id for as long as its message can come again.
 
@@ -225,7 +230,7 @@ review-input-at = { $times ->
 }
 review-tests-end = Wait until no message or outbox row is left to process. Without a fault, this must be there:
 review-tests-faults = A crash before a commit only undoes the transaction: the request fails, or the message comes again. So a test kills after the commit, or in the relay that has taken over the step. Start a killed process again at once; the broker delivers again what was not acknowledged.
-review-test-relays = Also kill each relay after each kind of message or call, before it marks the row. The end must be as without a fault, except where a repeat is allowed.
+review-test-relays = Also kill each relay between each kind of message or call and the mark of its row. The promises must still hold.
 review-test = Test { $number }.
 # Arguments: $handler, $place, $service, $time
 review-test-kill = Kill { $service } { $handler }, right { $place }{ $time ->

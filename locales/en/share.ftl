@@ -15,6 +15,5 @@ share-command = Run it yourself: { $command }
 share-still-allowed = This can still happen, because a promise allows it:
 # Arguments: $points, $what
 share-allowed-at = Of { $points } crash points, { $what }.
-share-promise-removed = The promise about { $name } was removed.
 share-assumptions = Assumptions
 share-this-run-only = in this run only

@@ -84,7 +84,7 @@ pub(crate) use counts::is_owing;
 pub use evidence::{Evidence, QueuedMessage};
 pub use expectation::{unmet_expectation, unmet_expectation_in_sweep};
 pub use label::{entry_name, number_of_effects, subject_label, subject_name};
-pub(crate) use label::{entry_noun, item_name, singular, the_entry};
+pub(crate) use label::{item_name, number_of, singular, the_entry};
 pub use note::Note;
 pub use outcome::Verdict;
 pub use outdated::OutdatedRow;

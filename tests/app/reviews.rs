@@ -55,7 +55,7 @@ fn a_repaired_saga_has_its_steps_its_sql_and_a_test_for_each_failure() {
         &[
             "Before: Lost, 11 of 18 crash points hold. After the change: All 46 crash points hold, and",
             "- **Warehouse**, on a message from `events`: Begin a transaction; record `id` in `inbox`; if `m.order_id = 1002` (add a row for `refusals`",
-            "**provider, refunds**: Each call gets an idempotency key, made of this name and `order_id`",
+            "**provider, refunds**: Each call has `order_id` as its idempotency key",
             "'refunds', jsonb_build_object('order_id', $1::int));",
             "`id = 1002, status = 'cancelled'`",
             "**Test 1.** Kill Shop in `save`, right after the commit, the first time",

@@ -131,12 +131,9 @@ fn the_repaired_shop_is_sent_and_received_under_its_new_name_with_its_run_in_sig
     let mut received = open_at(&view(&model).share.fragment);
     for model in [&mut model, &mut received] {
         let shown = view(model);
-        assert_eq!(shown.header.title, "Outbox and inbox added");
+        assert_eq!(shown.header.title, "Outbox added");
         assert_eq!((shown.tab, shown.is_program_unread), (Tab::CLOSED, true));
-        assert_eq!(
-            shared_title(model),
-            "Outbox and inbox added (changed from “Save, then publish”)"
-        );
+        assert_eq!(shared_title(model), "Outbox added (changed from “Save, then publish”)");
         update(model, Command::SelectTab(crashpoint::app::editor::TAB));
         assert!(!view(model).is_program_unread);
     }

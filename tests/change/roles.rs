@@ -104,7 +104,7 @@ fn a_review_calls_an_inbox_that_the_user_has_typed_an_inbox() {
     assert!(review.contains("| inbox |"), "{review}");
     assert!(review.contains("record `id` in `seen`; if the id is new ("), "{review}");
     // The SQL of the textbook has other columns than the table that was checked.
-    assert!(!review.contains("create table seen"), "{review}");
+    assert!(!review.contains("received_at"), "{review}");
 }
 
 #[test]

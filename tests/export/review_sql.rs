@@ -34,7 +34,8 @@ fn bound(statement: &str, values: &[&str]) -> String {
     })
 }
 
-/// Two relays send three events, two of them for one account. The queue keeps the order of each account.
+/// Two relays send three events, two of them for one account. The queue keeps the order of each account. The printed field `total`
+/// carries the version of the account, whose row lock puts its events into one order.
 fn deployed_design() -> String {
     let statements = printed_statements();
     let [
@@ -55,7 +56,7 @@ fn deployed_design() -> String {
     else {
         panic!("other statements than expected: {statements:#?}");
     };
-    let store = bound(store, &[":id", ":total", ":account"]);
+    let store = bound(store, &[":id", ":saved.version", ":account"]);
     let (mark, wait) = (
         bound(mark, &[":row.position"]),
         bound(wait, &[":row.position", "'failed'"]),
@@ -65,21 +66,23 @@ fn deployed_design() -> String {
         "scenario deployed
   until 3min
 database shop
+  table accounts (id int primary key, version int not null default 1)
   table orders (id bigint primary key, account int not null)
   {outbox}
   {unsent}
   {of_item}
 database billing
-  table invoices (order_id bigint, account int)
+  table invoices (order_id bigint, account int, version numeric)
   {inbox}
 broker bus
   queue placed grouped
 service Shop on shop
-  at 1s save(1, 7, 10)
-  at 2s save(2, 8, 10)
-  at 3s save(3, 7, 10)
-  handle save(id, account, total)
+  at 1s save(1, 7)
+  at 2s save(2, 8)
+  at 3s save(3, 7)
+  handle save(id, account)
     begin
+    saved = insert into accounts (id) values (:account) on conflict (id) do update set version = accounts.version + 1 returning version
     insert into orders (id, account) values (:id, :account)
     {store}
     commit
@@ -91,8 +94,7 @@ service Relay x2 on shop
       if not row
         commit
         break
-      order_row = select account from orders where id = :row.event_id::bigint
-      publish placed (id = row.event_id, key = order_row.account, body = row.payload)
+      publish placed (id = row.event_id, key = row.item_key, body = row.payload)
       on error
         {wait}
         commit
@@ -109,11 +111,11 @@ service Billing on billing
     begin
     added = {record}
     if added = 1
-      insert into invoices (order_id, account) values ((:m.body->>'id')::bigint, :m.key)
+      insert into invoices (order_id, account, version) values ((:m.body->>'id')::bigint, :m.key::int, (:m.body->>'total')::numeric)
     commit
     ack m
 promise one billing.invoices for each shop.orders matching effect.order_id = cause.id
-promise billing.invoices in order of order_id per account
+promise billing.invoices in order of version per account
 "
     )
 }

@@ -54,7 +54,7 @@ fn the_review_of_the_hotel_tells_the_relay_that_was_checked_and_each_harm() {
             "A call that fails can be lost without a crash, too.",
             "- Accepted risk: a fault can lose the call to mailer.\n",
             "Assumes that the broker delivers a message again without a limit.",
-            "the design fails on: RabbitMQ, quorum queues; Core NATS.",
+            "the design fails on: RabbitMQ, quorum queues; Amazon SQS, FIFO queues; Core NATS.",
         ],
     );
     assert_eq!(review.matches("create table outbox").count(), 1, "{review}");
@@ -221,4 +221,42 @@ fn a_design_with_a_large_dump_fits_into_a_comment() {
         &review,
         &["Insert into `items`; acknowledge.", "too long for a comment"],
     );
+}
+
+#[test]
+fn a_promise_that_excuses_more_or_is_gone_is_an_accepted_risk() {
+    let excusing = format!("{WORKER}  unless db.items where id = cause.id + 1\n");
+    assert_has(
+        &review(WORKER, &excusing),
+        &[
+            "the promise about `db.items` now covers fewer cases",
+            "`id = bus.jobs.id + 1`",
+        ],
+    );
+    let (without, _) = WORKER.split_once("promise").expect("a promise");
+    let review = review(WORKER, &acknowledging_first(without));
+    assert_has(
+        &review,
+        &[
+            "Accepted risk: nothing is promised about `db.items`",
+            "These changes do harm",
+        ],
+    );
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
+fn a_review_names_no_edit_that_was_not_made_and_no_old_failure_as_new() {
+    let before = input("declined-and-announced");
+    let review = review(&before, &with_offer(&before, 1));
+    assert_has(
+        &review,
+        &[
+            "| inbox + idempotency key |",
+            "if that is refused (begin a transaction; run `update payments",
+        ],
+    );
+    for untrue in ["cknowledge first", "new with this change", "do harm"] {
+        assert!(!review.contains(untrue), "{untrue}\n{review}");
+    }
 }

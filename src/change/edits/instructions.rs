@@ -44,6 +44,8 @@ pub(crate) struct Instruction {
     pub part: String,
     pub handler: Option<HandlerName>,
     pub text: String,
+    /// It explains a word of the other items, and changes nothing itself.
+    pub is_general: bool,
 }
 
 impl Instruction {
@@ -52,6 +54,21 @@ impl Instruction {
             part: part.into(),
             handler: None,
             text,
+            is_general: false,
+        }
+    }
+
+    fn general(part: &str, text: String) -> Instruction {
+        Instruction {
+            is_general: true,
+            ..Instruction::about(part, text)
+        }
+    }
+
+    fn for_handler(name: &HandlerName, steps: &str) -> Instruction {
+        Instruction {
+            handler: Some(name.clone()),
+            ..Instruction::about(&name.service, format!("{}.", capitalised(steps)))
         }
     }
 }
@@ -85,13 +102,13 @@ impl<'t> DesignWords<'t> {
                 .find(&before.editable)
                 .map_or_else(Vec::new, |old| code_of(&before.editable, old));
             let mut writer = StepWriter::new(editable, &relays, earlier, language);
-            instructions.push(Instruction {
-                part: name.service.clone(),
-                handler: Some(name.clone()),
-                text: format!("{}.", capitalised(&writer.handler(handler))),
-            });
+            instructions.push(Instruction::for_handler(name, &writer.handler(handler)));
             skips_known_ids |= writer.skips_known_ids;
         }
+
+        let removed = handlers_of(&before.editable).filter(|(name, _)| name.find(editable).is_none());
+        instructions
+            .extend(removed.map(|(name, _)| Instruction::for_handler(&name, texts::review_handler_gone(language))));
 
         let settings = settings::changed(&before.editable, editable, &relays, language);
         let is_touched = |line: &Block<'_>| {
@@ -120,7 +137,7 @@ impl<'t> DesignWords<'t> {
             skips_known_ids.then(|| texts::review_inbox_known(language)),
         ];
         let inbox = Vec::from_iter(inbox.into_iter().flatten()).join(" ");
-        instructions.extend((!inbox.is_empty()).then(|| Instruction::about(texts::review_inbox(language), inbox)));
+        instructions.extend((!inbox.is_empty()).then(|| Instruction::general(texts::review_inbox(language), inbox)));
         instructions.extend(brokers::instructions(editable, &handlers, language));
         instructions.extend(settings);
         instructions
@@ -157,25 +174,25 @@ impl<'t> DesignWords<'t> {
     }
 }
 
-/// The triggers and methods that are new, or have other statements than before.
-fn changed_handlers<'d>(before: &Editable<'_>, after: &'d Editable<'d>) -> Vec<(HandlerName, &'d Block<'d>)> {
-    let mut changed = Vec::new();
-    for service in after.declared("service") {
-        for handler in service
+/// The triggers and methods.
+fn handlers_of<'d>(editable: &'d Editable<'d>) -> impl Iterator<Item = (HandlerName, &'d Block<'d>)> {
+    editable.declared("service").flat_map(|service| {
+        let handlers = service
             .children
             .iter()
-            .filter(|member| !member.is("client") && !member.is("memory"))
-        {
-            let name = HandlerName::of(service, handler);
-            if name
-                .find(before)
-                .is_none_or(|old| code_of(before, old) != code_of(after, handler))
-            {
-                changed.push((name, handler));
-            }
-        }
-    }
-    changed
+            .filter(|member| !member.is("client") && !member.is("memory"));
+        handlers.map(move |handler| (HandlerName::of(service, handler), handler))
+    })
+}
+
+/// Those that are new, or have other statements than before.
+fn changed_handlers<'d>(before: &Editable<'_>, after: &'d Editable<'d>) -> Vec<(HandlerName, &'d Block<'d>)> {
+    let mut handlers = Vec::from_iter(handlers_of(after));
+    handlers.retain(|(name, new)| {
+        name.find(before)
+            .is_none_or(|old| code_of(before, old) != code_of(after, new))
+    });
+    handlers
 }
 
 /// The statements of a handler. The clauses of its trigger are settings.

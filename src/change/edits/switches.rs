@@ -38,7 +38,7 @@ use site::Site;
 use version::Version;
 pub(super) use {
     ack::{FIRST, LAST},
-    declarations::{renewal, with_products},
+    declarations::renewal,
     inbox::{SAME, lacks_inbox, with_inbox_behind_begin},
     locks::{SKIP, WAIT},
     mark::{AFTER, BEFORE},

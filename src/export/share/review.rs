@@ -115,8 +115,11 @@ impl<'a> ReviewWriter<'a> {
         ];
         let mut risks = Vec::new();
         if let Some(before) = &earlier_words {
-            let instructions = words.instructions(before).into_iter();
-            let (harmful, advised) = instructions.partition(|instruction| self.does_harm(instruction, &mended));
+            let mut instructions = words.instructions(before);
+            let only_harms = self.only_harms(&mended);
+            instructions.retain(|instruction| !only_harms || !instruction.is_general);
+            let (harmful, advised) =
+                (instructions.into_iter()).partition(|one| only_harms || self.begins_new_failure(one));
             sections.extend([
                 Section::titled(texts::review_harmful(language), list(harmful, language)).folded_as(5),
                 Section::titled(texts::review_changes(language), list(advised, language)).folded_as(4),
@@ -128,7 +131,8 @@ impl<'a> ReviewWriter<'a> {
         sections.push(Section::list(texts::review_rests_on(language), [risks, conditions].concat()).folded_as(6));
 
         // A design that fails, and in which nothing is mended, is not to be deployed.
-        let storage = (self.left.is_empty() || !mended.is_empty()).then(|| words.storage());
+        let storage =
+            (self.left.is_empty() && !self.only_harms(&mended) || !mended.is_empty()).then(|| words.storage());
         let storage = storage.unwrap_or_default();
         let tests = (self.before.as_ref())
             .and_then(|before| test_plan::part(&mended, (before, now), (&words, &storage), language));
@@ -165,15 +169,22 @@ impl<'a> ReviewWriter<'a> {
         Part::Paragraph(Sentence::led(lead, format!(" · {text}")))
     }
 
-    /// True for a failure that the change has brought.
+    /// True for a failure that the change has brought. The check of a design that fails at a crash tries no other fault.
     fn is_new(&self, failure: &Failure) -> bool {
-        self.before.is_some() && self.earlier.iter().all(|earlier| !earlier.is_like(failure))
+        let was_tried = !failure.is_of_trial() || self.earlier.iter().all(Failure::is_of_trial);
+        self.before.is_some() && was_tried && self.earlier.iter().all(|earlier| !earlier.is_like(failure))
     }
 
-    /// A change that brings a failure and mends none is harmful as a whole. Else only that of the handler in which the failure begins is.
-    fn does_harm(&self, instruction: &Instruction, mended: &[Failure]) -> bool {
+    /// True if the change mends nothing, and brings a failure or ends a healthy result.
+    fn only_harms(&self, mended: &[Failure]) -> bool {
+        let was_healthy = self.before.as_ref().is_some_and(|before| before.verdict().is_healthy());
+        let is_worse = was_healthy && !self.now.verdict().is_healthy();
+        mended.is_empty() && (is_worse || self.left.iter().any(|failure| self.is_new(failure)))
+    }
+
+    fn begins_new_failure(&self, instruction: &Instruction) -> bool {
         let mut new = self.left.iter().filter(|failure| self.is_new(failure));
-        new.any(|failure| mended.is_empty() || instruction.handler.is_some() && failure.handler == instruction.handler)
+        instruction.handler.is_some() && new.any(|failure| failure.handler == instruction.handler)
     }
 
     fn table(&self, words: &DesignWords<'_>, mended: &[Failure], edits: &[MadeEdit]) -> Option<Part> {

@@ -113,7 +113,7 @@ fn begins_with_word(key: &str, word: &str) -> bool {
     first.eq_ignore_ascii_case(word) && rest.starts_with(|next: char| !next.is_alphabetic())
 }
 
-pub(crate) fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {
+pub(super) fn entry_noun(program: &Program, relation: Relation, language: Language) -> String {
     let relation = origin(program, relation);
     sure_noun(program, relation, language)
         .unwrap_or_else(|| texts::entry_noun(language, nouns::kind(relation)).to_owned())

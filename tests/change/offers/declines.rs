@@ -100,3 +100,34 @@ fn a_queue_without_a_reader_gets_another_design_or_a_weaker_promise() {
         assert_eq!(Vec::from_iter(found[1..].iter().map(named)), ["choice perhaps-twice"]);
     }
 }
+
+#[test]
+fn a_decline_that_ends_a_request_is_not_repeated_by_the_relay() {
+    let text = replaced(
+        &input("poison"),
+        "(order_id int)\n",
+        "(order_id int) refuses if order_id = 1\n",
+    );
+    let text = replaced(
+        &text,
+        "mail for each shop.orders",
+        "mail for each shop.orders where id > 1",
+    );
+    let offer = first(&text);
+    assert_eq!(named(&offer), "repair outbox");
+    assert!(swept(&offer.text).verdict().is_healthy(), "{}", offer.text);
+}
+
+#[test]
+fn an_order_for_each_account_gives_its_key_only_to_the_requests_that_lead_there() {
+    let text = input("poison")
+        .replace("place(1)", "place(1, 7)")
+        .replace("place(2)", "place(2, 7)");
+    let text = text
+        .replace("place(id)", "place(id, account)")
+        .replace("(id = id)", "(id = id, account = account)");
+    let offer = first(&(text + "promise bus.placed in order of id per account\n"));
+    for row in ["('placed', :account, ", "('mail', :id, "] {
+        assert!(offer.text.contains(row), "{}", offer.text);
+    }
+}

@@ -274,7 +274,7 @@ fn steps_lead_from_the_dual_write_to_the_outbox_and_on_to_the_inbox() {
             "Mends Shop. Relay can still send a message to events twice.",
             "Nothing is lost now, but 1 crash point sends twice.",
             "It can end as “Duplicate” under other faults: lose request, lose reply, refuse request, other party down, connection cut.",
-            "In general: The work fails if its row cannot be stored. The relay sends later, so other messages can come first, and it can send a row again. A row that always fails holds up later ones."
+            "In general: The work fails if its row cannot be stored. The relay sends later, so other messages can come first, and it can send a row again. A row that always fails is tried for ever, and others can wait behind it."
         ]
     );
     assert_eq!(offers[0].counts(Language::En), "4 of 5 → 7 of 8");

@@ -20,7 +20,7 @@ fn several_flaws_are_mended_at_once_up_to_an_unread_queue() {
         "WarehouseRelay can still send a message to events6 twice. Everything else is mended."
     );
     assert_eq!(swept(&design).verdict(), Verdict::Healthy);
-    assert!(!design.contains("promise at "), "{design}");
+    assert_eq!(design.matches("promise at ").count(), 1, "{design}");
 }
 
 fn report(name: &str) -> String {

@@ -50,7 +50,7 @@ fn a_saga_gets_one_of_each_for_a_database() {
     assert_eq!(counts(&refusal), [3, 3, 3]);
     assert_has(
         &refusal,
-        "      if row.target = 'carrier'\n        call carrier (order_id = row.order_id)\n",
+        "        if row.target = 'carrier'\n          call carrier (order_id = row.order_id)\n",
     );
     assert_has(&refusal, "service ShopRelay on shop");
 }

@@ -3,7 +3,7 @@
 use super::Instruction;
 use crate::base::texts::{self, Language};
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::switches::with_products;
+use crate::language::edit::set_product;
 use crate::language::outline::Block;
 use crate::model::program::design::StepFacts;
 use crate::model::program::product::{self, Product};
@@ -15,7 +15,7 @@ pub(super) fn instructions(editable: &Editable<'_>, handlers: &[&Block<'_>], lan
     let passes = Vec::from_iter(handlers.iter().filter_map(|handler| editable.facts_of(handler)));
     let mut instructions = Vec::new();
     for (index, broker) in (0..).zip(&program.brokers) {
-        // Behind a publish that does not wait, or a receiver that does not acknowledge, the advice would describe another design.
+        // Behind a publish that does not wait, or a receiver that does not acknowledge last, the advice would describe another design.
         let awaits_confirmation = |step: &StepFacts<'_>| {
             matches!(
                 step.request,
@@ -26,9 +26,9 @@ pub(super) fn instructions(editable: &Editable<'_>, handlers: &[&Block<'_>], lan
             ) && program.party_of(step.request) == Some(Party::Broker(index))
         };
         let sends = passes.iter().any(|pass| pass.steps.iter().any(awaits_confirmation));
-        let acknowledging = passes
-            .iter()
-            .filter(|pass| pass.steps.iter().any(StepFacts::acknowledges));
+        let acknowledging = passes.iter().filter(|pass| {
+            pass.steps.iter().any(StepFacts::acknowledges) && !pass.acknowledges_before(StepFacts::has_effect)
+        });
         let queues = acknowledging.filter_map(|pass| match pass.kind {
             TriggerKind::Receive { queue, .. } => Some(*queue),
             _ => None,
@@ -51,7 +51,7 @@ pub(super) fn instructions(editable: &Editable<'_>, handlers: &[&Block<'_>], lan
         ];
         let text = Vec::from_iter(sentences.into_iter().flatten()).join(" ");
         let name = broker.product.map_or(&*broker.name, |product| product.short_title());
-        instructions.extend((!text.is_empty()).then(|| Instruction::about(name, text)));
+        instructions.extend((!text.is_empty()).then(|| Instruction::general(name, text)));
     }
     instructions.dedup();
     instructions
@@ -71,7 +71,11 @@ pub(crate) fn on_each_product(text: &str, scenario: &Scenario) -> Vec<(&'static 
     if names.is_empty() {
         return Vec::new();
     }
-    let editable = Editable::new(text, scenario);
-    let with_product = |product: &'static Product| Some((product, with_products(&editable, &names, product.name)?));
+    let with_product = |product: &'static Product| {
+        let changed = names.iter().try_fold(text.to_owned(), |text, name| {
+            set_product(&text, name, Some(product.name))
+        });
+        Some((product, changed?))
+    };
     product::all().iter().filter_map(with_product).collect()
 }

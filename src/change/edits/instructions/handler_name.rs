@@ -38,7 +38,11 @@ impl HandlerName {
 
     /// "on a message from `placed`", "in `save`".
     pub fn words(&self, language: Language) -> String {
-        texts::review_handler(language, &self.kind, &self.subject).to_string()
+        let words = texts::review_handler(language, &self.kind, &self.subject).to_string();
+        match self.namesakes {
+            0 => words,
+            earlier => format!("{words} ({})", texts::review_namesake(language, &(earlier + 1))),
+        }
     }
 
     pub fn find<'o>(&self, outline: &'o Outline<'_>) -> Option<&'o Block<'o>> {

@@ -1,6 +1,6 @@
 //! The named edits that a change contains. They name its cures, and bring their costs.
 //!
-//! An inbox, an outbox, a key and an early mark are known by the `Design`, however they were written. Any other edit counts if one of
+//! An inbox, an outbox, a key, an early mark and the place of an acknowledgement are known by the `Design`, however they were written. Any other edit counts if one of
 //! its proposals lies on the way from the earlier text to the later one.
 
 use super::relays::StandardRelay;
@@ -16,10 +16,16 @@ use crate::change::edits::table::{EDITS, Edit, EditTrait, Weaker, edit_named};
 use crate::judge::verdict::allowed_by;
 use crate::language::outline::{Block, unshared_lines};
 use crate::model::program::FindingKind;
-use crate::model::program::design::WriteKind;
+use crate::model::program::design::{StepFacts, WriteKind};
 use crate::search::Assumption;
 
-const KNOWN_BY_DESIGN: [&str; 3] = ["inbox", "outbox", "idempotency-key"];
+const KNOWN_BY_DESIGN: [&str; 5] = [
+    "inbox",
+    "outbox",
+    "idempotency-key",
+    "acknowledge-first",
+    "acknowledge-last",
+];
 
 #[derive(Clone, Debug)]
 pub(crate) struct MadeEdit {
@@ -48,6 +54,17 @@ pub(super) fn between(before: &Editable<'_>, after: &Editable<'_>) -> Vec<MadeEd
         for (pattern, had, has) in [("outbox", had.0, has.0), ("inbox", had.1, has.1)] {
             made.extend(MadeEdit::named(pattern, Some(&name), None).filter(|_| has > had));
         }
+        let is_early = |design: &Editable<'_>, handler| {
+            let pass = design
+                .facts_of(handler)
+                .filter(|pass| pass.steps.iter().any(StepFacts::acknowledges));
+            Some(pass?.acknowledges_before(StepFacts::has_effect))
+        };
+        made.extend(match (is_early(before, old), is_early(after, handler)) {
+            (Some(false), Some(true)) => MadeEdit::named("acknowledge-first", Some(&name), None),
+            (Some(true), Some(false)) => MadeEdit::named("acknowledge-last", Some(&name), None),
+            _ => None,
+        });
     }
     let known = Assumption::all(&before.scenario.program);
     for assumption in Assumption::all(&after.scenario.program)
@@ -63,14 +80,15 @@ pub(super) fn between(before: &Editable<'_>, after: &Editable<'_>) -> Vec<MadeEd
         made.extend(MadeEdit::named("mark-before-sending", None, Some(target)));
     }
 
-    // The transaction of an inbox or outbox is a part of that pattern.
-    let with_pattern = Vec::from_iter(made.iter().filter_map(|pattern| pattern.handler.clone()));
+    // An inbox or outbox brings a transaction and further lines, which can look like a moved statement.
+    let patterns = made.iter().filter(|one| ["inbox", "outbox"].contains(&one.edit.name));
+    let with_pattern = Vec::from_iter(patterns.filter_map(|pattern| pattern.handler.clone()));
     made.extend(proposed_on_the_way(before, after).into_iter().filter(|other| {
         let has_pattern = other
             .handler
             .as_ref()
             .is_some_and(|handler| with_pattern.contains(handler));
-        !has_pattern || !other.edit.has_trait(EditTrait::WidensTransaction)
+        !has_pattern || !other.edit.moves_statement()
     }));
     made
 }
@@ -133,19 +151,10 @@ fn lines_of(text: &str) -> Vec<&str> {
 }
 
 pub(super) fn costs(before: &Editable<'_>, after: &Editable<'_>, made: &[MadeEdit], language: Language) -> Vec<String> {
-    let mut costs = Vec::new();
-    for edit in EDITS
+    let contained = EDITS
         .iter()
-        .filter(|edit| made.iter().any(|one| one.edit.name == edit.name))
-    {
-        let cost = texts::edit_cost(language, edit.name);
-        costs.extend((!cost.is_empty()).then(|| {
-            format!(
-                "{}: {cost}",
-                capitalised(&texts::repair_rule(language, edit.name).to_string())
-            )
-        }));
-    }
+        .filter(|edit| made.iter().any(|one| one.edit.name == edit.name));
+    let mut names = Vec::from_iter(contained.map(|edit| edit.name));
     let allows_losses = |design: &Editable<'_>| {
         let promises = design.scenario.promises.iter();
         promises
@@ -153,8 +162,14 @@ pub(super) fn costs(before: &Editable<'_>, after: &Editable<'_>, made: &[MadeEdi
             .count()
     };
     if allows_losses(after) > allows_losses(before) {
-        costs.push(texts::edit_cost(language, Weaker::AtMostOne.name()).to_string());
+        names.push(Weaker::AtMostOne.name());
     }
+    let mut costs = Vec::new();
+    for name in names {
+        let (edit, cost) = (texts::repair_rule(language, name), texts::edit_cost(language, name));
+        costs.extend((!cost.is_empty()).then(|| format!("{}: {cost}", capitalised(&edit.to_string()))));
+    }
+
     let may_repeat = made.iter().any(|one| one.edit.has_trait(EditTrait::MayRepeat));
     costs.extend(DesignCosts::between(before.scenario, after.scenario, may_repeat).sentences(language));
 

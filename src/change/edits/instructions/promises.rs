@@ -3,7 +3,7 @@
 use super::DesignWords;
 use crate::base::texts;
 use crate::change::edits::reading::words::head_of;
-use crate::judge::verdict::{allowed_by, entry_noun, number_of_effects, the_entry};
+use crate::judge::verdict::{allowed_by, number_of, number_of_effects, the_entry};
 use crate::language::outline::{Block, Word, Words};
 use crate::model::program::{EffectCount, FindingKind, Promise, PromiseKind, Relation};
 
@@ -17,10 +17,7 @@ impl DesignWords<'_> {
                 sentences.push((None, self.other_promise(promise, block)));
                 continue;
             };
-            let causes = self.with_condition(
-                entry_noun(&editable.scenario.program, cause.relation, language),
-                &promise.condition,
-            );
+            let causes = self.with_condition(self.noun(cause.relation), &promise.condition);
             let effects = self.effects(promise, block) + &self.excuses(promise, block);
             match sentences.iter_mut().find(|(known, _)| known.as_ref() == Some(&causes)) {
                 Some((_, earlier)) => *earlier += &format!(", {effects}"),
@@ -67,7 +64,7 @@ impl DesignWords<'_> {
         String::from_iter(sets.map(|line| {
             format!(
                 " {}",
-                texts::review_promise_unless(self.language, &self.set(&line.words[1..]))
+                texts::review_promise_unless(self.language, &self.with_tables(promise, &self.set(&line.words[1..])))
             )
         }))
     }
@@ -80,11 +77,7 @@ impl DesignWords<'_> {
         let text = match &promise.kind {
             PromiseKind::No(set) if let Some(statuses) = promise.final_statuses(program) => {
                 let statuses = Vec::from_iter(statuses.into_iter().map(|status| &**status));
-                texts::review_promise_statuses(
-                    language,
-                    &entry_noun(program, set.relation, language),
-                    &statuses.join("`, `"),
-                )
+                texts::review_promise_statuses(language, &self.noun(set.relation), &statuses.join("`, `"))
             }
             PromiseKind::No(set) => texts::review_promise_at_most(
                 language,
@@ -108,7 +101,7 @@ impl DesignWords<'_> {
                 let agreement = texts::review_promise_agrees(language, &name(effect.relation), &name(cause.relation));
                 let compared = words
                     .behind("comparing")
-                    .map(|condition| format!(": `{}`", editable.code(condition)));
+                    .map(|condition| format!(": `{}`", self.with_tables(promise, &editable.code(condition))));
                 agreement + &compared.unwrap_or_default()
             }
             PromiseKind::Value { .. } | PromiseKind::Each { .. } => {
@@ -116,6 +109,21 @@ impl DesignWords<'_> {
             }
         };
         text + &self.excuses(promise, block)
+    }
+
+    /// "booking", or "row in trips".
+    fn noun(&self, relation: Relation) -> String {
+        let one = number_of(&self.editable.scenario.program, 1, relation, self.language);
+        one.trim_start_matches("1 ").to_owned()
+    }
+
+    /// A condition of a promise names its two sides by their tables.
+    fn with_tables(&self, promise: &Promise, condition: &str) -> String {
+        let (program, relations) = (&self.editable.scenario.program, promise.relations());
+        let sides = ["cause.", "effect."].into_iter().zip(relations);
+        sides.fold(condition.to_owned(), |text, (side, relation)| {
+            text.replace(side, &format!("{}.", program.relation_name(relation)))
+        })
     }
 
     fn set(&self, words: &[Word<'_>]) -> String {
@@ -131,7 +139,7 @@ impl DesignWords<'_> {
         }
     }
 
-    /// A sentence for each promise of exactly one that now allows a loss or a repeat, and for each effect that is no longer promised.
+    /// A sentence for each promise that now allows a loss or a repeat, and for each that covers fewer cases or is gone.
     pub fn accepted_risks(&self, before: &DesignWords<'_>) -> Vec<String> {
         let (now, earlier, language) = (self.editable.scenario, before.editable.scenario, self.language);
         let mut risks = Vec::new();
@@ -149,9 +157,19 @@ impl DesignWords<'_> {
             };
             let kept = Vec::from_iter(now.promises.iter().filter(has_names));
             let Some(first) = kept.first() else {
-                risks.extend(names.last().map(|name| texts::share_promise_removed(language, name)));
+                risks.extend(
+                    names
+                        .last()
+                        .map(|name| texts::review_risk(language, name, "removed").to_string()),
+                );
                 continue;
             };
+            let excuses_more = |new: &&Promise| {
+                new.unless.len() > old.unless.len() || old.condition.is_empty() && !new.condition.is_empty()
+            };
+            if let Some(name) = names.last().filter(|_| kept.iter().all(excuses_more)) {
+                risks.push(texts::review_risk(language, name, "excused").to_string());
+            }
             let is_weakened = kept.iter().all(|promise| allowed_by(promise) != allowed_by(old));
             if let (Some(allowed), Some(effect), true) = (allowed_by(first), first.relations().pop(), is_weakened) {
                 let harm = if allowed == FindingKind::Lost { "lost" } else { "twice" };

@@ -33,8 +33,10 @@ pub(super) fn instructions<'d>(
     for common @ (interval, marks_last, has_items) in manners {
         let alike = Vec::from_iter(relays.iter().filter(|relay| manner(relay) == common));
         let names = Vec::from_iter(alike.iter().map(|relay| relay.outbox.relay().service.name()));
+        let databases = Vec::from_iter(alike.iter().map(|relay| relay.outbox.table.database.name())).join("`, `");
         let mut sentences = vec![texts::review_relay_polls(
             language,
+            &databases,
             &texts::duration(interval, language),
         )];
         if marks_last {

@@ -11,6 +11,7 @@ use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::words::encloses;
 use crate::change::edits::writing::inbox_lines::has_inbox_columns;
 use crate::language::outline::Words;
+use crate::model::program::settings::ClientSettings;
 use crate::model::program::{Exhausted, Program, TriggerKind};
 use crate::search::Assumption;
 
@@ -33,7 +34,8 @@ pub(super) fn changed(
     relays: &[StandardRelay<'_>],
     language: Language,
 ) -> Vec<Instruction> {
-    let old = SettingList::of(before, &StandardRelay::all(before), language);
+    let [old, all_new] = [before, after].map(|design| SettingList::of(design, &[], language));
+    // The standard relays have an item of their own.
     let new = SettingList::of(after, relays, language);
     let mut told = Vec::from_iter(
         new.iter()
@@ -41,7 +43,8 @@ pub(super) fn changed(
             .map(|setting| (&setting.part, setting.text.clone())),
     );
     let is_gone = |setting: &&Setting| {
-        new.iter()
+        all_new
+            .iter()
             .all(|other| (&other.part, &other.name) != (&setting.part, &setting.name))
     };
     told.extend(
@@ -119,74 +122,66 @@ impl SettingList {
         }
     }
 
+    fn add_count(&mut self, count: Option<u32>, part: &str, name: &str) {
+        if let Some(count) = count {
+            self.add(part, name, &count);
+        }
+    }
+
     fn add_services(&mut self, editable: &Editable<'_>, relays: &[StandardRelay<'_>]) {
         let program = &editable.scenario.program;
         for ((index, service), block) in (0..).zip(&program.services).zip(editable.declared("service")) {
             let name = &*service.name;
-            if service.instances > 1 {
-                self.add(name, "instances", &service.instances);
-            }
-            let databases = service
-                .databases
-                .iter()
-                .map(|database| &*program.databases[usize::from(*database)].name);
-            if !service.databases.is_empty() && !relays.iter().any(|relay| encloses(block, relay.trigger())) {
+            self.add_count(
+                Some(service.instances.into()).filter(|count| *count > 1),
+                name,
+                "instances",
+            );
+            let is_relay = relays.iter().any(|relay| encloses(block, relay.trigger()));
+            if !service.databases.is_empty() && !is_relay {
+                let databases = service
+                    .databases
+                    .iter()
+                    .map(|number| &*program.databases[usize::from(*number)].name);
                 self.add(name, "database", &Vec::from_iter(databases).join("`, `"));
             }
-            for (trigger, kind) in (0..).zip(service.triggers.iter().map(|trigger| &trigger.kind)) {
-                let TriggerKind::Receive { prefetch, .. } = kind else {
+            for (number, trigger) in (0..).zip(&service.triggers) {
+                let TriggerKind::Receive { prefetch, .. } = trigger.kind else {
                     continue;
                 };
-                let intake = program.settings.intake(index, trigger);
-                let counts = [
-                    (
-                        "prefetch",
-                        editable
-                            .block_at(service.triggers[usize::from(trigger)].line)
-                            .filter(|line| line.words.has("prefetch"))
-                            .map(|_| *prefetch),
-                    ),
-                    ("batch", intake.batch),
-                    ("handlers", Some(intake.handlers).filter(|count| *count > 1)),
-                ];
-                for (setting, count) in counts {
-                    count.inspect(|count| self.add(name, setting, count));
-                }
+                let states_prefetch = editable
+                    .block_at(trigger.line)
+                    .is_some_and(|line| line.words.has("prefetch"));
+                let intake = program.settings.intake(index, number);
+                self.add_count(states_prefetch.then_some(prefetch), name, "prefetch");
+                self.add_count(intake.batch, name, "batch");
+                self.add_count(Some(intake.handlers).filter(|count| *count > 1), name, "handlers");
             }
             // Without a line of its own, a client has the defaults of its product.
-            let clients = program
-                .settings
-                .clients
-                .get(usize::from(index))
-                .into_iter()
-                .flatten()
-                .zip(&program.brokers);
-            for (client, broker) in clients {
+            let clients = program.settings.clients.get(usize::from(index)).into_iter().flatten();
+            for (client, broker) in clients.zip(&program.brokers) {
                 if block
                     .children
                     .iter()
                     .any(|line| line.is("client") && line.name() == &*broker.name)
                 {
-                    self.add(
-                        name,
-                        if client.starts_at_end {
-                            "starts-at-end"
-                        } else {
-                            "starts-at-beginning"
-                        },
-                        &"",
-                    );
-                    self.add_if(!client.reads_uncommitted, name, "reads-committed");
-                    self.add_if(client.idempotent, name, "idempotent");
-                    self.add_if(client.retries.is_none(), name, "no-retries");
-                    self.add_if(
-                        client.auto_commit.is_some() && !client.commits_finished,
-                        name,
-                        "auto-commit",
-                    );
+                    self.add_client(name, client);
                 }
             }
         }
+    }
+
+    fn add_client(&mut self, service: &str, client: &ClientSettings) {
+        let start = if client.starts_at_end { "end" } else { "beginning" };
+        self.add_if(true, service, &format!("starts-at-{start}"));
+        self.add_if(!client.reads_uncommitted, service, "reads-committed");
+        self.add_if(client.idempotent, service, "idempotent");
+        self.add_if(client.retries.is_none(), service, "no-retries");
+        self.add_if(
+            client.auto_commit.is_some() && !client.commits_finished,
+            service,
+            "auto-commit",
+        );
     }
 
     /// The SQL of the review has the tables of the standard relays, and the inboxes that an edit has written.
@@ -218,9 +213,9 @@ impl SettingList {
 
     fn add_brokers(&mut self, program: &Program) {
         for broker in &program.brokers {
-            broker
-                .product
-                .inspect(|product| self.add(&broker.name, "product", &product.title));
+            if let Some(product) = broker.product {
+                self.add(&broker.name, "product", &product.title);
+            }
         }
         for topic in &program.topics {
             let queues = topic
@@ -236,11 +231,8 @@ impl SettingList {
             self.add_if(!rules.stores_messages() || rules.volatile, name, "volatile");
             self.add_if(rules.grouped, name, "grouped");
             self.add_if(rules.capacity.is_some() && settings.drops_oldest, name, "drops-oldest");
-            rules.capacity.inspect(|capacity| self.add(name, "capacity", capacity));
-            rules
-                .partitions
-                .filter(|count| *count > 1)
-                .inspect(|count| self.add(name, "partitions", count));
+            self.add_count(rules.capacity, name, "capacity");
+            self.add_count(rules.partitions.filter(|count| *count > 1), name, "partitions");
         }
     }
 }

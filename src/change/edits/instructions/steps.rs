@@ -133,7 +133,8 @@ impl<'w, 'd> StepWriter<'w, 'd> {
                     &self.code(words.behind("to")?),
                     &self.code(&words[1..words.locate("to")?.start]),
                 ))),
-                "insert" => Some(Phrase::Text(self.words("log", ""))),
+                // The steps of a design lack the rows that only note an error.
+                "insert" => Some(Phrase::Text(self.words("run", &self.code(words)))),
                 _ => is_new.then(|| Phrase::Text(self.words("compute", &self.code(&line.words)))),
             };
         };

@@ -23,6 +23,9 @@ pub(crate) struct Storage {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StoredRequest {
     pub service: String,
+    pub database: String,
+    /// The variable in which its handler has the message that it works on.
+    pub message: Option<String>,
     pub outbox: String,
     pub target: String,
     pub is_call: bool,
@@ -92,6 +95,11 @@ fn stored_request<'d>(
     let item = row.iter().find(|(column, _)| Some(*column) == relay.item_key);
     Some(StoredRequest {
         service: editable.path_to(insert.line).first()?.name().to_owned(),
+        database: relay.table.database.name().to_owned(),
+        message: editable
+            .trigger_of(insert)
+            .filter(|trigger| trigger.is("receive"))
+            .and_then(|trigger| Some(trigger.words.behind("as")?.first()?.text.to_owned())),
         outbox: relay.table.name(),
         target: target.to_owned(),
         is_call: step.calls(),

@@ -12,7 +12,8 @@ use crate::change::edits::reading::requests::{argument_type, calls_service, para
 use crate::change::edits::reading::words::{does, exits, is_inline, lines_of, located, variable, whole_action};
 use crate::change::edits::writing::one_transaction::enclosed;
 use crate::language::outline::{Block, Body, Outline, Splice, Statement, Word, WordKind, Words, statements};
-use crate::model::program::design::StepFacts;
+use crate::model::program::Request;
+use crate::model::program::design::{BlockFacts, StepFacts};
 
 /// A call, and the statements that depend on its answer. Borders, acknowledgements and exits are not among them.
 struct DeclinedCall<'d> {
@@ -31,18 +32,37 @@ pub(in crate::change::edits) fn with_decline_stored<'d>(
 ) -> Option<String> {
     let bodies = editable.bodies();
     let mut calls = requests.iter().rev().filter_map(|request| located(&bodies, request));
-    let (body, call) = calls.find(|(_, statement)| statement.handlers.iter().any(|on| on.words.has("refused")))?;
+    let (body, call) = calls.find(|(_, statement)| expects_decline(editable, statement))?;
     let text = DeclinedCall::of(editable, body, call)?.stored()?;
     let handler = Handler::at(editable, trigger)?;
     editable.then(&text, |now| enclosed(now, handler.find(now)?, &[]))
 }
 
+/// Without `on refused`, a decline ends an input, and nothing repeats that. So the relay must not repeat the call either.
+fn expects_decline(editable: &Editable<'_>, call: &Statement<'_>) -> bool {
+    let declines = |step: &StepFacts<'_>| match *step.request {
+        Request::CallOutside { outside, .. } => editable.scenario.program.outsides[usize::from(outside)]
+            .refusal
+            .is_some(),
+        _ => false,
+    };
+    match call.handlers {
+        [] => editable.is_run_by(call.block, BlockFacts::is_input) && editable.steps_at(call.block).any(declines),
+        handlers => handlers.iter().any(|on| on.words.has("refused")),
+    }
+}
+
 impl<'d> DeclinedCall<'d> {
     fn of(editable: &'d Editable<'d>, body: &'d Body<'d>, call: &'d Statement<'d>) -> Option<DeclinedCall<'d>> {
-        let [on_refused] = call.handlers else { return None };
+        let on_refused = match call.handlers {
+            [] => None,
+            [handler] if handler.words.len() == 2 => Some(handler),
+            _ => return None,
+        };
+        let answer = on_refused.map_or(&[][..], |handler| &handler.children);
         let is_plain_call = call.block.words.begins("call") && !calls_service(editable, call.block);
         // Only in the outermost block does a pass that ends skip nothing but the statements behind the call.
-        if !is_plain_call || !body.is_outermost() || on_refused.words.len() != 2 {
+        if !is_plain_call || !body.is_outermost() {
             return None;
         }
 
@@ -51,18 +71,18 @@ impl<'d> DeclinedCall<'d> {
         let behind = &body.statements[body
             .statements
             .partition_point(|other| other.lines.start <= call.lines.start)..];
-        let ends_pass = on_refused.children.last().is_some_and(exits);
+        let ends_pass = on_refused.is_none() || answer.last().is_some_and(exits);
         let found = DeclinedCall {
             editable,
             body,
             call,
-            after_decline: work(&statements(editable, &on_refused.children)),
+            after_decline: work(&statements(editable, answer)),
             after_success: if ends_pass { work(behind) } else { Vec::new() },
         };
         // A decline that leaves the transaction open undoes the earlier work, which the relay could not.
         let undoes_work = ends_pass
             && editable.transaction_at(call.block, None).is_some()
-            && !editable.block_runs(on_refused, StepFacts::commits);
+            && !answer.iter().any(|line| editable.runs(line, StepFacts::commits));
         let can_move = found.moved_lines().all(|line| can_move(editable, line));
         (can_move && !undoes_work).then_some(found)
     }

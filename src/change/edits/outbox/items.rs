@@ -3,9 +3,11 @@
 use crate::base::value::Name;
 use crate::catalog::scenarios;
 use crate::change::edits::reading::editable::Editable;
-use crate::language::outline::Word;
+use crate::change::edits::reading::requests::target;
+use crate::language::outline::{Block, Word};
 use crate::language::parse_if_valid;
 use crate::model::expression::Expr;
+use crate::model::program::routes::Routes;
 use crate::model::program::{CAUSE, OWN, PromiseKind, Relation, Scenario};
 
 /// A field of a message or call, or an argument of a handler.
@@ -23,10 +25,19 @@ pub(super) fn is_story(scenario: &Scenario) -> bool {
 }
 
 /// The value that names the item. `None` if no field has one, or if a promise asks for an order across items.
-pub(super) fn item_of<'d>(editable: &Editable<'_>, target: &str, fields: &[Field<'d>]) -> Option<&'d [Word<'d>]> {
-    let promises = &editable.scenario.promises;
+pub(super) fn item_of<'d>(
+    editable: &Editable<'d>,
+    request: &'d Block<'d>,
+    fields: &[Field<'d>],
+) -> Option<&'d [Word<'d>]> {
+    let (program, promises) = (&editable.scenario.program, &editable.scenario.promises);
+    let target = target(editable, request);
+    let leads_to = |relation: Relation| {
+        let routes = Routes::to(program, relation.source());
+        editable.steps_at(request).any(|step| routes.leads_on(step.request))
+    };
     let order = promises.iter().find_map(|promise| match &promise.kind {
-        PromiseKind::InOrder { set, per, .. } => Some((set.relation, per)),
+        PromiseKind::InOrder { set, per, .. } if leads_to(set.relation) => Some((set.relation, per)),
         _ => None,
     });
     let columns = match order {

@@ -132,7 +132,7 @@ impl<'d> Rows<'d> {
         let is_call_of_service = calls_service(editable, request);
         let (mut values, mut sent) = (Vec::new(), Vec::new());
         let fields = fields(editable, request)?;
-        let item = item_of(editable, target(editable, request), &fields);
+        let item = item_of(editable, request, &fields);
         for field in fields {
             let column = self.column_for(&field, &values);
             sent.push(match is_call_of_service {

@@ -136,7 +136,16 @@ pub fn brokers<'d>(editable: &'d Editable<'d>) -> Vec<Site<'d>> {
     let mut sites = Vec::new();
     for (block, broker) in editable.declared("broker").zip(&editable.scenario.program.brokers) {
         let current = broker.product.map_or(GENERIC, |product| product.name);
-        let change = move |choice: &str| with_products(editable, &[block.name()], choice);
+        let change = move |choice: &str| {
+            let needs_key =
+                product::find(choice).is_some_and(|product| product.unsupported(Clause::PublishWithoutKey).is_some());
+            let text = editable.spliced(if needs_key {
+                missing_keys(editable, block)
+            } else {
+                Vec::new()
+            });
+            set_product(&text, block.name(), Some(choice).filter(|name| *name != GENERIC))
+        };
         let site = Site::new(
             SwitchKind::Broker,
             (block.name(), block.line),
@@ -146,20 +155,6 @@ pub fn brokers<'d>(editable: &'d Editable<'d>) -> Vec<Site<'d>> {
         sites.push(site.minor_if(true));
     }
     sites
-}
-
-/// The text in which the brokers with these names are like a product.
-pub fn with_products(editable: &Editable<'_>, names: &[&str], choice: &str) -> Option<String> {
-    let needs_key =
-        product::find(choice).is_some_and(|product| product.unsupported(Clause::PublishWithoutKey).is_some());
-    let keyless = editable
-        .declared("broker")
-        .filter(|broker| needs_key && names.contains(&broker.name()));
-    let mut text = editable.spliced(keyless.flat_map(|broker| missing_keys(editable, broker)).collect());
-    for name in names {
-        text = set_product(&text, name, Some(choice).filter(|name| *name != GENERIC))?;
-    }
-    Some(text)
 }
 
 /// Adds one constant `key` to each `publish` to this broker that lacks a key, so that the messages keep their order.

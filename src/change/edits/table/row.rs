@@ -126,6 +126,10 @@ impl Edit {
         self.traits.contains(&sought)
     }
 
+    pub(crate) fn moves_statement(&self) -> bool {
+        self.moves.iter().any(|part| *part != MovedPart::DeliveryLimit)
+    }
+
     /// True if both move the same part.
     pub(crate) fn undoes(&self, other: &Edit) -> bool {
         self.name != other.name && self.moves.iter().any(|part| other.moves.contains(part))

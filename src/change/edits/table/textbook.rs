@@ -75,14 +75,12 @@ pub fn acknowledgement(editable: &Editable<'_>, trigger: &Block<'_>) -> Vec<Stri
     let Some(block) = editable.facts_of(trigger).filter(|block| block.receives()) else {
         return Vec::new();
     };
-    let is_early =
-        |step: &StepFacts<'_>| step.acknowledges() && block.after(step).any(|later| later.is_usual && later.writes());
     let mut counts = block
         .steps
         .iter()
         .flat_map(StepFacts::targets)
         .flat_map(|target| promised_counts(editable, target));
-    if !block.steps.iter().any(is_early) || counts.any(|count| count == EffectCount::AtMostOne) {
+    if !block.acknowledges_before(StepFacts::writes) || counts.any(|count| count == EffectCount::AtMostOne) {
         return Vec::new();
     }
     with_changed(editable, trigger, set_to(editable, SwitchKind::Ack, LAST)).collect()

@@ -51,6 +51,11 @@ impl<'a> Cures<'a> {
     /// Names each edit once, with its service if that is another one. `None` if no edit with a name answers the failure.
     fn named(&self, failure: &Failure, language: Language) -> Option<String> {
         let mut answers = Vec::from_iter(self.edits.iter().filter(|made| self.answers(made, failure)));
+        // A changed declaration helps in general, and is named only if nothing else answers the failure.
+        let is_general = |made: &&MadeEdit| made.handler.is_none() && made.target.is_none();
+        if !answers.iter().all(is_general) {
+            answers.retain(|made| !is_general(made));
+        }
         answers.sort_shared_by_key(|made| made.handler != failure.handler);
         let mut names = Vec::new();
         for (index, made) in answers.iter().enumerate() {

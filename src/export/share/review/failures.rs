@@ -66,6 +66,10 @@ impl Failure {
         self.harms.contains(other.worst()) && (other.worst().is_repeat() || self.service == other.service)
     }
 
+    pub fn is_of_trial(&self) -> bool {
+        matches!(self.cause, Cause::Trial(_))
+    }
+
     pub fn fault(&self, language: Language) -> String {
         match &self.cause {
             Cause::Crash { place, .. } => texts::review_crash(language, place),

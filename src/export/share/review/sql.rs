@@ -88,7 +88,7 @@ create index on {name} (item_key, position) where sent_at is null;
 -- {store}
 {inserts}
 -- {fetch}
-select position, event_id, target, payload from {name} o
+select position, event_id, item_key, target, payload from {name} o
   where sent_at is null and next_attempt_at <= now()
   and not exists (select 1 from {name} e where e.item_key = o.item_key and e.sent_at is null and e.position < o.position)
   order by position limit 1 for update skip locked;
@@ -129,7 +129,21 @@ fn insert(table: &str, request: &StoredRequest, language: Language) -> String {
     let values = Vec::from_iter((1..).zip(values).map(|(number, value)| format!("${number} = {value}"))).join(", ");
 
     let kind = if request.is_call { "call" } else { "message" };
-    let comment = texts::review_sql_request(language, kind, &request.service, &request.target, &values);
+    let mut comment = texts::review_sql_request(
+        language,
+        &request.database,
+        kind,
+        &request.service,
+        &request.target,
+        &values,
+    )
+    .to_string();
+    comment.extend(
+        request
+            .message
+            .iter()
+            .map(|message| format!(" ({})", texts::review_sql_message(language, message))),
+    );
     format!(
         "-- {}\ninsert into {table} (event_id, item_key, target, payload)\n  values ({event_id}::text, {item_key}, {}, jsonb_build_object({}));\n",
         comment.replace(['\n', '\r'], " "),

@@ -88,6 +88,12 @@ impl<'p> BlockFacts<'p> {
         settings.intake(self.block.service, self.block.trigger).batch.is_some()
     }
 
+    /// True if it acknowledges its message before such a step.
+    pub fn acknowledges_before(&self, is_work: fn(&StepFacts<'p>) -> bool) -> bool {
+        let mut acks = self.steps.iter().filter(|step| step.acknowledges());
+        acks.any(|ack| self.after(ack).any(|later| later.is_usual && is_work(later)))
+    }
+
     pub fn is_handler(&self) -> bool {
         matches!(self.kind, TriggerKind::Handle { .. })
     }
