@@ -3,27 +3,21 @@
 use super::reviews::{input, review_in, with_offer};
 use crate::texts::{command, replaced};
 use crashpoint::base::texts::Language;
-use crashpoint::export::share::Part;
 
 fn printed_statements() -> Vec<String> {
     let before = input("brokers");
-    let mut sql = String::new();
-    for part in review_in(&before, &with_offer(&before, 1), Language::En).parts {
-        let Part::Folded(_, inner) = part else { continue };
-        for part in inner {
-            if let Part::Code { notation: "sql", code } = part {
-                sql.extend(
-                    code.lines()
-                        .filter(|line| !line.starts_with("--"))
-                        .map(|line| format!("{} ", line.trim())),
-                );
-            }
-        }
-    }
-    sql.trim()
-        .split_terminator(';')
-        .map(|statement| statement.trim().to_owned())
-        .collect()
+    let review = review_in(&before, &with_offer(&before, 1), Language::En).markdown;
+    let blocks = review
+        .split("```sql")
+        .skip(1)
+        .filter_map(|rest| Some(rest.split_once("```")?.0));
+    let lines = blocks.flat_map(str::lines).filter(|line| !line.starts_with("--"));
+    let sql = Vec::from_iter(lines.map(str::trim)).join(" ");
+    Vec::from_iter(
+        sql.trim()
+            .split_terminator(';')
+            .map(|statement| statement.trim().to_owned()),
+    )
 }
 
 /// Gives `$1`, `$2`, … their values.

@@ -247,11 +247,14 @@ fn a_promise_that_excuses_more_or_is_gone_is_an_accepted_risk() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn a_review_names_no_edit_that_was_not_made_and_no_old_failure_as_new() {
-    let before = input("declined-and-announced");
+    // Without its clause, the bank can refuse any call: the earlier design fails by that too, but its check ends at a crash.
+    let before = replaced(&input("declined-and-announced"), " refuses if amount > 500", "");
+    let before = replaced(&before, "place(1, 900)", "place(1, 90)");
     let review = review(&before, &with_offer(&before, 1));
     assert_has(
         &review,
         &[
+            "| still open: ",
             "| inbox + idempotency key |",
             "if that is refused (begin a transaction; run `update payments",
         ],

@@ -211,6 +211,12 @@ impl FaultFilter {
         if !self.reaches(request.injectable) || !self.fits(program, request.step) {
             return None;
         }
+        // A party that says which calls it refuses, refuses no others. Its errors are outages and lost requests.
+        if let (FaultKind::Refuse, Some(Party::Outside(party))) = (self.kind, request.party)
+            && program.outsides[usize::from(party)].refusal.is_some()
+        {
+            return None;
+        }
         if self.site != InjectionSite::BetweenSteps {
             return self.fault_at(&self.location(program.step_name(request.step)?));
         }

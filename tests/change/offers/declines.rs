@@ -131,3 +131,10 @@ fn an_order_for_each_account_gives_its_key_only_to_the_requests_that_lead_there(
         assert!(offer.text.contains(row), "{}", offer.text);
     }
 }
+
+#[test]
+fn an_error_of_a_party_with_its_own_refusals_is_not_taken_for_a_decline() {
+    let repaired = first(&input("declined-and-announced")).text;
+    let (status, output) = command(&["check"], &repaired);
+    assert_eq!(status, 0, "{output}");
+}

@@ -4,7 +4,7 @@ use super::PlayError;
 use crate::servers::Postgres;
 use crate::summary::{Case, Verdict};
 use crashpoint::base::texts::Language;
-use crashpoint::export::share::{AnswerTask, CommentLink, Part, Review, ReviewChecks};
+use crashpoint::export::share::{AnswerTask, CommentLink, Review, ReviewChecks};
 use std::cell::RefCell;
 use std::time::Duration;
 use tokio_postgres::{Client, NoTls};
@@ -67,19 +67,12 @@ impl Printed {
         let task = AnswerTask::finished(&design, scenario, Vec::new(), 100_000, language);
         let checks = ReviewChecks::new(None, 100_000);
         let review = Review::new(&task, &checks, &|_| CommentLink::Missing(String::new()), language);
-        let mut sql = String::new();
-        for part in &review.parts {
-            let Part::Folded(_, inner) = part else { continue };
-            for part in inner {
-                if let Part::Code { notation: "sql", code } = part {
-                    sql.extend(
-                        code.lines()
-                            .filter(|line| !line.starts_with("--"))
-                            .flat_map(|line| [line, "\n"]),
-                    );
-                }
-            }
-        }
+        let blocks = review
+            .markdown
+            .split("```sql")
+            .skip(1)
+            .filter_map(|rest| Some(rest.split_once("```")?.0));
+        let sql = Vec::from_iter(blocks.flat_map(str::lines).filter(|line| !line.starts_with("--"))).join("\n");
         let statements = Vec::from_iter(sql.trim().split_terminator(';').map(str::to_owned));
         let [
             outbox,
