@@ -1,7 +1,7 @@
 //! Builds a system by clicks: adds, renames and removes its parts, as edits of the text.
 //!
 //! The program stays the only model, so each result is a text that a person could have typed. An addition is naive on purpose: it brings no
-//! outbox, inbox or key, and only joins an outbox that its database has. It promises one effect for each *item*, the cause that the promises of the text already count.
+//! outbox, inbox or key, and only joins one that a repair has written. It promises one effect for each *item*, the cause that the promises of the text already count.
 //!
 //! Words and facts only propose an edit. The compiler and a run without faults decide whether it is made.
 

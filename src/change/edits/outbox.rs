@@ -100,7 +100,8 @@ pub(super) fn stored<'d>(
     stored_in_transaction(editable, requests).or_else(|| stored_with_all_work(editable, trigger, requests))
 }
 
-/// Lets the requests that an addition has brought join the outbox of their database. `None` if there is none to join.
+/// Lets the requests that an addition has brought join the outbox that an edit has written. `None` if there is none.
+/// A typed outbox stays as it is, since *Remove* could not restore it.
 pub(super) fn with_new_requests_stored(earlier: &str, text: &str) -> Option<String> {
     let scenario = parse_if_valid(text)?;
     let editable = Editable::new(text, &scenario);
@@ -109,7 +110,7 @@ pub(super) fn with_new_requests_stored(earlier: &str, text: &str) -> Option<Stri
         let mut requests = direct_requests(&editable, &relays, trigger);
         requests.retain(|request| !earlier.contains(&editable.code(&request.words)));
         let database = editable.database_at(editable.first_write(trigger)?)?;
-        if requests.is_empty() || outboxes_in(&editable, database).is_empty() {
+        if requests.is_empty() || !outboxes_in(&editable, database).iter().any(Outbox::has_own_form) {
             return None;
         }
         stored(&editable, trigger, &requests)

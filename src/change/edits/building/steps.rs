@@ -84,8 +84,7 @@ fn draft(editable: &Editable<'_>, place: &Place<'_>, target: Target) -> Option<D
     for anchor in &place.anchors {
         let mut statement = (target.statement)(&anchor.value);
         // A provider that refuses one row must not keep a job from its other rows.
-        let is_in_round = editable.path_to(anchor.line.line).iter().any(|owner| owner.is("for"));
-        if target.part.starts_with("outside:") && is_in_round && editable.is_run_by(anchor.line, BlockFacts::polls) {
+        if target.part.starts_with("outside:") && is_in_round_of_job(editable, anchor.line) {
             statement += "\non error continue";
         }
         splices.extend(with_statement(editable, anchor, &statement, is_write)?);
@@ -94,6 +93,12 @@ fn draft(editable: &Editable<'_>, place: &Place<'_>, target: Target) -> Option<D
     splices.extend(target.declaration);
     let text = insert_promise(&editable.spliced(splices), &place.key.promise(&target.effects));
     Some(Draft::new(text, Some(target.part)))
+}
+
+/// True in the loop of a poller that is no relay of an outbox.
+fn is_in_round_of_job(editable: &Editable<'_>, line: &Block<'_>) -> bool {
+    let is_job = |pass: &BlockFacts<'_>| pass.polls() && editable.design.outbox_of(pass).is_none();
+    editable.facts_of(line).is_some_and(is_job) && editable.path_to(line.line).iter().any(|owner| owner.is("for"))
 }
 
 /// A table in the database of the item's own step, or else in the first one of the service, or in a new one.
