@@ -39,11 +39,11 @@ fn the_comment_has_the_whole_change_also_after_a_reload() {
     let mut reloaded = open_at(&model.session.link);
     for comment in [comment(&mut model), comment(&mut reloaded)] {
         for part in [
-            "Before: Lost, 6 of 10 crash points hold. After the change: 15 of 15",
-            "into the outbox instead",
-            "Each call to `Stripe` needs an idempotency key",
+            "Before: Lost, 6 of 10 crash points hold. After the change: All 15",
+            "add a row for `UserSignedUp` to `outbox`",
+            "**Stripe**: Each call has `id` as its idempotency key",
             "| accepted as a risk |",
-            "service Relay",
+            "**Relay**: Poll the outbox",
             "Holds only if Stripe drops repeats",
             "Accepted risk: ",
             "the call to SendGrid",

@@ -84,7 +84,8 @@ fn a_key_is_the_cure_also_if_a_relay_makes_the_call_and_weak_promises_are_named(
 #[test]
 fn a_colleague_compares_both_designs_and_copies_the_same_comment() {
     for language in [Language::En, Language::De] {
-        let mut author = repaired(REFUND);
+        // A product spares the review its check of all others.
+        let mut author = repaired(&REFUND.replace("broker bus", "broker bus like sqs"));
         update(&mut author, Command::SetLanguage(language));
         let written = comment(&mut author);
 

@@ -2,6 +2,7 @@
 
 use crate::base::sorting::SharedSort;
 use crate::change::edits::reading::editable::Editable;
+use crate::change::edits::reading::outbox::ITEM_KEY;
 use crate::change::edits::reading::words::{does, is_inline, located, split_handler};
 use crate::language::outline::{Block, Body, Splice, Statement, Words};
 use crate::language::parse_if_valid;
@@ -130,7 +131,10 @@ fn nested_begins(blocks: &[BlockFacts<'_>]) -> usize {
 
 /// Adds `rollback` to each error handler that leaves a changed transaction, and then needs the database or acknowledges.
 pub fn with_rollbacks(original: &Editable<'_>, text: String) -> String {
-    if !original.service_blocks().any(is_error_handler) {
+    // A relay that only notes its failed item has no transaction, until it deals with a decline.
+    let may_need_one =
+        |line: &Block<'_>| is_error_handler(line) && !matches!(&line.children[..], [note] if note.words.has(ITEM_KEY));
+    if !original.service_blocks().any(may_need_one) && !text.contains("on refused") {
         return text;
     }
     let Some(scenario) = parse_if_valid(&text) else {

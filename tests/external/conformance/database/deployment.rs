@@ -61,10 +61,8 @@ async fn connect(server: &Postgres) -> Result<Client, PlayError> {
 
 impl Printed {
     fn of_review(language: Language) -> Result<Printed, PlayError> {
-        // A product spares the review its check of all others.
-        let design = DESIGN.replace("broker bus", "broker bus like sqs");
-        let scenario = crashpoint::judge::load::read(&design).map_err(|errors| format!("{errors:?}"))?;
-        let task = AnswerTask::finished(&design, scenario, Vec::new(), 100_000, language);
+        let scenario = crashpoint::judge::load::read(DESIGN).map_err(|errors| format!("{errors:?}"))?;
+        let task = AnswerTask::finished(DESIGN, scenario, Vec::new(), 100_000, language);
         let checks = ReviewChecks::new(None, 100_000);
         let review = Review::new(&task, &checks, &|_| CommentLink::Missing(String::new()), language);
         let blocks = review
