@@ -151,8 +151,8 @@ fn a_diagram_becomes_a_sound_design_and_a_comment() {
         let comment = clipboard(page).await;
         for part in [
             "**✓ Healthy",
-            "After the change: 15 of 15",
-            "into the outbox instead",
+            "After the change: All 15",
+            "add a row for",
             "accepted as a risk",
             "Accepted risk",
         ] {

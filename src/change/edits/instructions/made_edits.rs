@@ -167,7 +167,7 @@ pub(super) fn costs(before: &Editable<'_>, after: &Editable<'_>, made: &[MadeEdi
     let mut costs = Vec::new();
     for name in names {
         let (edit, cost) = (texts::repair_rule(language, name), texts::edit_cost(language, name));
-        costs.extend((!cost.is_empty()).then(|| format!("{}: {cost}", capitalised(&edit.to_string()))));
+        costs.extend((!cost.is_empty()).then(|| format!("{}: {cost}", capitalised(edit))));
     }
 
     let may_repeat = made.iter().any(|one| one.edit.has_trait(EditTrait::MayRepeat));

@@ -181,6 +181,7 @@ fn program() -> Program {
         topics: Vec::new(),
         outsides: vec![Outside {
             callback: None,
+            refusal: None,
             record: table("bank", &["order_id", "amount"]),
             takes: 0,
         }],
