@@ -100,7 +100,7 @@ pub(super) fn stored<'d>(
     stored_in_transaction(editable, requests).or_else(|| stored_with_all_work(editable, trigger, requests))
 }
 
-/// Lets the requests that an addition has brought join the outbox that an edit has written. `None` if there is none.
+/// Stores the requests that are new since `earlier` in a generated outbox. Returns `None` if no such outbox can take them.
 /// A typed outbox stays as it is, since *Remove* could not restore it.
 pub(super) fn with_new_requests_stored(earlier: &str, text: &str) -> Option<String> {
     let scenario = parse_if_valid(text)?;

@@ -30,7 +30,7 @@ use crate::search::failed_trial;
 use cures::Cures;
 use design::CheckedDesign;
 use failures::Failure;
-use length::Section;
+use length::{FoldOrder, Section};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Review {
@@ -109,8 +109,9 @@ impl<'a> ReviewWriter<'a> {
         }
         let mut sections = vec![
             Section::open(head),
-            Section::list(texts::review_promises(language), words.promises()).folded_as(2),
-            Section::titled(texts::review_failures(language), self.table(&words, &mended, &edits)).folded_as(3),
+            Section::list(texts::review_promises(language), words.promises()).folded_as(FoldOrder::Promises),
+            Section::titled(texts::review_failures(language), self.table(&words, &mended, &edits))
+                .folded_as(FoldOrder::Failures),
             Section::open(self.offer()),
         ];
         let mut risks = Vec::new();
@@ -121,14 +122,18 @@ impl<'a> ReviewWriter<'a> {
             let (harmful, advised) =
                 (instructions.into_iter()).partition(|one| only_harms || self.begins_new_failure(one));
             sections.extend([
-                Section::titled(texts::review_harmful(language), list(harmful, language)).folded_as(5),
-                Section::titled(texts::review_changes(language), list(advised, language)).folded_as(4),
-                Section::list(texts::review_costs(language), words.costs(before, &edits)).folded_as(1),
+                Section::titled(texts::review_harmful(language), list(harmful, language))
+                    .folded_as(FoldOrder::HarmfulChanges),
+                Section::titled(texts::review_changes(language), list(advised, language)).folded_as(FoldOrder::Changes),
+                Section::list(texts::review_costs(language), words.costs(before, &edits)).folded_as(FoldOrder::Costs),
             ]);
             risks = words.accepted_risks(before);
         }
         let conditions = conditions::sentences(self.task, now, self.checks, language);
-        sections.push(Section::list(texts::review_rests_on(language), [risks, conditions].concat()).folded_as(6));
+        sections.push(
+            Section::list(texts::review_rests_on(language), [risks, conditions].concat())
+                .folded_as(FoldOrder::Conditions),
+        );
 
         // A design that fails, and in which nothing is mended, is not to be deployed.
         let storage =

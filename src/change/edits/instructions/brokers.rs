@@ -1,4 +1,4 @@
-//! What it means on the broker of a design to send, to acknowledge and to fail; and the same design on each product.
+//! Tells a team how to publish, acknowledge and give back a message on its broker. Also rewrites a design for each broker product.
 
 use super::Instruction;
 use crate::base::texts::{self, Language};

@@ -1,7 +1,7 @@
 //! The named edits that a change contains. They name its cures, and bring their costs.
 //!
-//! An inbox, an outbox, a key, an early mark and the place of an acknowledgement are known by the `Design`, however they were written. Any other edit counts if one of
-//! its proposals lies on the way from the earlier text to the later one.
+//! An inbox, an outbox, a key, an early mark and the place of an acknowledgement are known by the `Design`, however they were written.
+//! Any other edit counts if one of its proposals lies on the way from the earlier text to the later one.
 
 use super::relays::StandardRelay;
 use super::{HandlerName, changed_handlers};

@@ -16,7 +16,7 @@ use crate::model::program::{Exhausted, Program, TriggerKind};
 use crate::search::Assumption;
 
 #[derive(PartialEq)]
-struct Setting {
+struct SettingText {
     part: String,
     /// Two values of one setting share it.
     name: String,
@@ -24,7 +24,7 @@ struct Setting {
 }
 
 struct SettingList {
-    settings: Vec<Setting>,
+    settings: Vec<SettingText>,
     language: Language,
 }
 
@@ -42,7 +42,7 @@ pub(super) fn changed(
             .filter(|setting| !old.contains(setting))
             .map(|setting| (&setting.part, setting.text.clone())),
     );
-    let is_gone = |setting: &&Setting| {
+    let is_gone = |setting: &&SettingText| {
         all_new
             .iter()
             .all(|other| (&other.part, &other.name) != (&setting.part, &setting.name))
@@ -73,7 +73,7 @@ pub(super) fn changed(
 }
 
 impl SettingList {
-    fn of(editable: &Editable<'_>, relays: &[StandardRelay<'_>], language: Language) -> Vec<Setting> {
+    fn of(editable: &Editable<'_>, relays: &[StandardRelay<'_>], language: Language) -> Vec<SettingText> {
         let mut list = SettingList {
             settings: Vec::new(),
             language,
@@ -98,7 +98,7 @@ impl SettingList {
                     .any(|word| line.is(word))
             });
             if let Some(owner) = owner.filter(|_| number.is_written() && !is_of_relay) {
-                list.settings.push(Setting {
+                list.settings.push(SettingText {
                     part: owner.name().to_owned(),
                     name: number.label(language),
                     text: format!("{}: {}", number.label(language), number.shown_value(language)),
@@ -109,7 +109,7 @@ impl SettingList {
     }
 
     fn add(&mut self, part: &str, name: &str, value: &dyn std::fmt::Display) {
-        self.settings.push(Setting {
+        self.settings.push(SettingText {
             part: part.to_owned(),
             name: name.to_owned(),
             text: texts::review_setting(self.language, name, value).to_string(),
@@ -197,7 +197,7 @@ impl SettingList {
                 } else {
                     editable.code(&statement.words)
                 };
-                self.settings.push(Setting {
+                self.settings.push(SettingText {
                     part: table.database.name().to_owned(),
                     name,
                     text: texts::review_setting(

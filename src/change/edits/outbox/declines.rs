@@ -3,13 +3,15 @@
 //! The handler no longer sees the answer, so the relay takes over all that depends on it: the `on refused` block and, if that ends the
 //! pass, the work behind the call. Each commits together with the mark of the row, and its requests become rows in turn.
 
-use super::items::Field;
+use super::items::SentField;
 use super::rows::Rows;
 use super::{mark, outboxes_in, table_name, with_table_and_relay};
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::handler::Handler;
 use crate::change::edits::reading::requests::{argument_type, calls_service, parameters};
-use crate::change::edits::reading::words::{does, exits, is_inline, lines_of, located, variable, whole_action};
+use crate::change::edits::reading::words::{
+    catches_refusal, does, exits, is_inline, lines_of, located, variable, whole_action,
+};
 use crate::change::edits::writing::one_transaction::enclosed;
 use crate::language::outline::{Block, Body, Outline, Splice, Statement, Word, WordKind, Words, statements};
 use crate::model::program::Request;
@@ -48,7 +50,7 @@ fn expects_decline(editable: &Editable<'_>, call: &Statement<'_>) -> bool {
     };
     match call.handlers {
         [] => editable.is_run_by(call.block, BlockFacts::is_input) && editable.steps_at(call.block).any(declines),
-        handlers => handlers.iter().any(|on| on.words.has("refused")),
+        handlers => handlers.iter().any(catches_refusal),
     }
 }
 
@@ -127,7 +129,7 @@ impl<'d> DeclinedCall<'d> {
     }
 
     /// The values that the moved lines take from their handler, which the row of the call must carry.
-    fn variables(&self) -> Vec<Field<'d>> {
+    fn variables(&self) -> Vec<SentField<'d>> {
         let (editable, trigger) = (self.editable, self.body.trigger);
         let (queue, message) = self.body.message().unwrap_or_default();
         let earlier = trigger
@@ -149,7 +151,7 @@ impl<'d> DeclinedCall<'d> {
                 [_] if arguments.contains(&name) => argument_type(editable, trigger, name),
                 _ => editable.field_type(queue, name),
             };
-            Field { name, kind, value }
+            SentField { name, kind, value }
         };
         values.into_iter().map(field).collect()
     }

@@ -11,7 +11,7 @@ use crate::model::program::routes::Routes;
 use crate::model::program::{CAUSE, OWN, PromiseKind, Relation, Scenario};
 
 /// A field of a message or call, or an argument of a handler.
-pub(super) struct Field<'d> {
+pub(super) struct SentField<'d> {
     pub name: &'d str,
     pub kind: String,
     pub value: &'d [Word<'d>],
@@ -28,7 +28,7 @@ pub(super) fn is_story(scenario: &Scenario) -> bool {
 pub(super) fn item_of<'d>(
     editable: &Editable<'d>,
     request: &'d Block<'d>,
-    fields: &[Field<'d>],
+    fields: &[SentField<'d>],
 ) -> Option<&'d [Word<'d>]> {
     let (program, promises) = (&editable.scenario.program, &editable.scenario.promises);
     let target = target(editable, request);
@@ -47,7 +47,7 @@ pub(super) fn item_of<'d>(
     };
 
     columns.into_iter().find_map(|(relation, column)| {
-        let is_equal = |field: &&Field<'_>| editable.has_value_of((target, field.name), (relation, column));
+        let is_equal = |field: &&SentField<'_>| editable.has_value_of((target, field.name), (relation, column));
         if let Some(field) = fields.iter().find(is_equal) {
             return stored(field.value);
         }

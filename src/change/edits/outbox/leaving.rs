@@ -4,7 +4,7 @@ use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::outbox::{Outbox, TARGET, is_on_way_of};
 use crate::change::edits::reading::relay::Route;
 use crate::change::edits::reading::requests::target;
-use crate::change::edits::reading::words::{action, does, located, mentions};
+use crate::change::edits::reading::words::{action, catches_refusal, does, located, mentions};
 use crate::change::edits::writing::removal::Removal;
 use crate::language::outline::{Block, Body, Splice, Word, Words};
 
@@ -41,7 +41,7 @@ fn requests<'d>(editable: &'d Editable<'d>, outbox: &Outbox<'d>, insert: &'d Blo
     for row in outbox.rows(insert)? {
         for send in outbox.sends_for(&row)? {
             let (_, statement) = located(&bodies, send)?;
-            let has_answer = statement.handlers.iter().any(|on| on.words.has("refused"));
+            let has_answer = statement.handlers.iter().any(catches_refusal);
             if has_answer
                 || direct
                     .iter()

@@ -2,10 +2,12 @@
 
 use super::rows::Rows;
 use crate::change::edits::reading::editable::Editable;
-use crate::change::edits::reading::words::{does, ends_pass, is_inline, lines_of, located, mentions, variable};
+use crate::change::edits::reading::words::{
+    catches_refusal, does, ends_pass, is_inline, lines_of, located, mentions, variable,
+};
 use crate::change::edits::writing::blocks::with_block;
 use crate::change::edits::writing::borders::flattened;
-use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
+use crate::language::outline::{Block, Body, Splice, Statement, StatementKind};
 use crate::model::program::design::StepFacts;
 
 /// Neighbouring requests, and the place of their inserts.
@@ -73,7 +75,7 @@ impl<'d> Place<'d> {
         let mut drops_handlers = false;
         loop {
             let handlers = Vec::from_iter(place.replaced.iter().flat_map(|statement| statement.handlers));
-            if handlers.iter().any(|handler| handler.words.has("refused")) {
+            if handlers.iter().copied().any(catches_refusal) {
                 return None;
             }
             drops_handlers |= !handlers.is_empty();

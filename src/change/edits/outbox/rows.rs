@@ -1,6 +1,6 @@
 //! The rows that stand for some requests: their columns, their inserts, and the requests as the relay makes them.
 
-use super::items::{Field, is_story, item_of};
+use super::items::{SentField, is_story, item_of};
 use crate::change::edits::reading::editable::{Editable, free, name_before_columns};
 use crate::change::edits::reading::outbox::{ITEM_KEY, InsertedRow, Outbox, TARGET};
 use crate::change::edits::reading::requests::{argument_type, called_handler, calls_service, parameters, target};
@@ -159,7 +159,7 @@ impl<'d> Rows<'d> {
     }
 
     /// Returns the column in which the first row has this value for its relay, and adds one if it has none.
-    pub fn carried(&mut self, field: &Field<'d>) -> String {
+    pub fn carried(&mut self, field: &SentField<'d>) -> String {
         let (values, code) = (self.rows[0].values.clone(), self.editable.code(field.value));
         if let Some((column, _)) = values.iter().find(|(_, value)| self.editable.code(value) == code) {
             return column.clone();
@@ -170,7 +170,7 @@ impl<'d> Rows<'d> {
     }
 
     /// Fields of one name and type share a column. `used` has the other columns of the row.
-    fn column_for(&mut self, field: &Field<'_>, used: &[(String, &[Word<'_>])]) -> String {
+    fn column_for(&mut self, field: &SentField<'_>, used: &[(String, &[Word<'_>])]) -> String {
         // Without a prefix, two requests about one item can have the same id.
         let is_distinct = field.value.first().is_some_and(|first| first.kind == WordKind::Text)
             || id_generator(field.value).is_some();
@@ -303,10 +303,10 @@ fn declared_type(column: &[Word<'_>]) -> Option<String> {
 }
 
 /// The arguments of a service have the names that its handler gives them.
-fn fields<'d>(editable: &'d Editable<'d>, request: &'d Block<'d>) -> Option<Vec<Field<'d>>> {
+fn fields<'d>(editable: &'d Editable<'d>, request: &'d Block<'d>) -> Option<Vec<SentField<'d>>> {
     let items = action(request).inside()?.items();
     if let Some(handler) = called_handler(editable, request) {
-        let argument = |(name, value)| Field {
+        let argument = |(name, value)| SentField {
             name,
             kind: argument_type(editable, handler, name),
             value,
@@ -315,7 +315,7 @@ fn fields<'d>(editable: &'d Editable<'d>, request: &'d Block<'d>) -> Option<Vec<
     }
     let target = name_before_columns(action(request))?;
     let field = |item: &'d [Word<'d>]| {
-        Some(Field {
+        Some(SentField {
             name: item[0].text,
             kind: editable.field_type(target, item[0].text),
             value: item.get(2..)?,

@@ -2,7 +2,7 @@
 
 use super::editable::{Editable, name_before_columns};
 use super::field_types::FieldSample;
-use super::words::{action, does, is_inline, lines_of, mentions, name, variable};
+use super::words::{action, catches_refusal, does, is_inline, lines_of, mentions, name, variable};
 use crate::engine::simulation::trace::EventKind;
 use crate::language::outline::Word;
 use crate::language::outline::{Block, Body, Statement, StatementKind, Words};
@@ -34,8 +34,7 @@ pub fn request_groups<'b, 'd>(editable: &Editable<'_>, body: &'b Body<'d>) -> Ve
 
 /// True for a call of a service whose outcome its block records. It stays out of a group, so that its neighbours can leave without it.
 fn is_awaited_call(editable: &Editable<'_>, body: &Body<'_>, request: &Statement<'_>) -> bool {
-    let reacts =
-        |handler: &Block<'_>| handler.words.has("refused") || editable.block_runs(handler, StepFacts::has_effect);
+    let reacts = |handler: &Block<'_>| catches_refusal(handler) || editable.block_runs(handler, StepFacts::has_effect);
     let later = body
         .statements
         .iter()

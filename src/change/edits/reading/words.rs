@@ -51,6 +51,11 @@ pub fn exits(block: &Block<'_>) -> bool {
     does(block, &["done", "return"])
 }
 
+/// True if an `on` line names the error `refused`.
+pub fn catches_refusal(handler: &Block<'_>) -> bool {
+    handler.words.has("refused")
+}
+
 /// True if it ends the pass, in whatever way.
 pub fn leaves_pass(block: &Block<'_>) -> bool {
     exits(block) || does(block, &["fail"]) || block.is("exit")

@@ -162,7 +162,7 @@ fn is_only_choice(ranked: &RankedOffer<'_>) -> bool {
     ranked.kind == OfferKind::Choice && ranked.list.is_choice_first
 }
 
-/// Whoever reads that queue must expect a repeat in any case.
+/// True if the offer weakens a promise about a queue. That ranks high, since a consumer must handle duplicates anyway.
 fn is_choice_at_queue(ranked: &RankedOffer<'_>) -> bool {
     ranked
         .offer

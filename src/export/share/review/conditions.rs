@@ -1,4 +1,4 @@
-//! What the result rests on: features of other systems, settings, doubts, and the choice of a broker.
+//! Lists the assumptions of a review: features of other systems, settings, doubts, and the broker product.
 
 use super::checks::ReviewChecks;
 use super::design::CheckedDesign;

@@ -2,7 +2,7 @@
 //!
 //! A loss is cured in the handler in which it begins. A repeat is cured there, too, or where its effect is made.
 
-use super::failures::{Failure, Harm};
+use super::failures::{Failure, ListedHarm};
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::change::edits::instructions::MadeEdit;
@@ -48,7 +48,8 @@ impl<'a> Cures<'a> {
         }
     }
 
-    /// Names each edit once, with its service if that is another one. `None` if no edit with a name answers the failure.
+    /// Lists the edits that cure a failure, each once. An edit outside the failing service names its own service.
+    /// Returns `None` if no named edit cures the failure.
     fn named(&self, failure: &Failure, language: Language) -> Option<String> {
         let mut answers = Vec::from_iter(self.edits.iter().filter(|made| self.answers(made, failure)));
         // A changed declaration helps in general, and is named only if nothing else answers the failure.
@@ -102,14 +103,14 @@ impl<'a> Cures<'a> {
         about_it.all(|promise| verdict::allowed_by(promise) == Some(failure.worst().kind))
     }
 
-    fn makes_effect(&self, service: &str, harm: &Harm) -> bool {
+    fn makes_effect(&self, service: &str, harm: &ListedHarm) -> bool {
         let program = &self.failing.program;
         let mut services = program.services.iter().filter(|other| *other.name == *service);
         effect_in(program, harm).is_some_and(|effect| services.any(|service| program.is_made_by(effect, service)))
     }
 }
 
-fn effect_in(program: &Program, harm: &Harm) -> Option<Relation> {
+fn effect_in(program: &Program, harm: &ListedHarm) -> Option<Relation> {
     let mut relations = program.relations();
     relations.find(|relation| Some(program.relation_name(*relation)) == harm.effect)
 }

@@ -16,13 +16,13 @@ pub(super) struct Failure {
     pub handler: Option<HandlerName>,
     pub cause: Cause,
     /// All that this cause breaks, the worst first. Never empty.
-    pub harms: Vec<Harm>,
+    pub harms: Vec<ListedHarm>,
     /// The worst harm, with the values of the run.
     pub sentence: String,
 }
 
 #[derive(Clone, PartialEq)]
-pub(super) struct Harm {
+pub(super) struct ListedHarm {
     pub kind: FindingKind,
     /// Where the broken promise expects its effects: `billing.invoices`.
     pub effect: Option<String>,
@@ -38,13 +38,13 @@ pub(super) enum Cause {
     Written(Vec<String>),
 }
 
-impl Harm {
-    fn of(scenario: &Scenario, promise: usize, kind: FindingKind) -> Harm {
+impl ListedHarm {
+    fn of(scenario: &Scenario, promise: usize, kind: FindingKind) -> ListedHarm {
         let effect = scenario
             .promises
             .get(promise)
             .and_then(|promise| promise.subjects().pop());
-        Harm {
+        ListedHarm {
             kind,
             effect: effect.map(|effect| scenario.program.relation_name(effect)),
         }
@@ -57,7 +57,7 @@ impl Harm {
 }
 
 impl Failure {
-    pub fn worst(&self) -> &Harm {
+    pub fn worst(&self) -> &ListedHarm {
         &self.harms[0]
     }
 
@@ -98,12 +98,12 @@ impl Failure {
             service: None,
             handler: None,
             cause,
-            harms: vec![Harm::of(scenario, finding.promise, finding.kind)],
+            harms: vec![ListedHarm::of(scenario, finding.promise, finding.kind)],
             sentence: verdict::sentence(finding, scenario, language),
         }
     }
 
-    fn add_harms(&mut self, harms: impl IntoIterator<Item = Harm>) {
+    fn add_harms(&mut self, harms: impl IntoIterator<Item = ListedHarm>) {
         for harm in harms {
             if !self.harms.contains(&harm) {
                 self.harms.push(harm);
@@ -136,7 +136,7 @@ pub(super) fn of(design: &CheckedDesign<'_>, language: Language) -> Vec<Failure>
 }
 
 fn with_new_harm(mut found: Vec<Failure>, known: &[Failure]) -> Vec<Failure> {
-    let is_known = |harm: &Harm| known.iter().any(|other| other.worst() == harm);
+    let is_known = |harm: &ListedHarm| known.iter().any(|other| other.worst() == harm);
     found.retain(|failure| !failure.harms.iter().all(is_known));
     found
 }
@@ -188,7 +188,7 @@ fn of_crashes(design: &CheckedDesign<'_>, language: Language) -> Vec<Failure> {
             .get(&swept.point)
             .into_iter()
             .flat_map(|breaches| breaches.iter());
-        failure.add_harms(breaches.map(|breach| Harm::of(design.scenario, breach.promise, breach.kind)));
+        failure.add_harms(breaches.map(|breach| ListedHarm::of(design.scenario, breach.promise, breach.kind)));
 
         let is_its = |known: &&mut Failure| {
             known.handler == failure.handler && known.worst().is_repeat() == failure.worst().is_repeat()
@@ -222,7 +222,7 @@ fn of_trial(doubt: &Doubt, language: Language) -> Option<Failure> {
             service: None,
             handler: None,
             cause,
-            harms: vec![Harm {
+            harms: vec![ListedHarm {
                 kind: failure.kind,
                 effect: None,
             }],

@@ -2,6 +2,7 @@
 
 use crate::base::texts::{self, Language};
 use crate::export::share::document::{Part, markdown};
+use std::collections::BTreeSet;
 
 /// Words outside of the folds.
 const OPEN_WORDS_MAX: usize = 500;
@@ -9,11 +10,22 @@ const OPEN_WORDS_MAX: usize = 500;
 /// GitHub's limit for a comment.
 const CHARACTERS_MAX: usize = 65_536;
 
+/// A long review folds its sections in this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum FoldOrder {
+    Costs,
+    Promises,
+    Failures,
+    Changes,
+    HarmfulChanges,
+    Conditions,
+}
+
 pub(super) struct Section {
     title: Option<&'static str>,
     parts: Vec<Part>,
     /// Its turn to be folded. `None`: it stays open.
-    turn: Option<u8>,
+    turn: Option<FoldOrder>,
 }
 
 impl Section {
@@ -37,7 +49,7 @@ impl Section {
         Section::titled(title, (!items.is_empty()).then(|| Part::items(items)))
     }
 
-    pub fn folded_as(self, turn: u8) -> Section {
+    pub fn folded_as(self, turn: FoldOrder) -> Section {
         Section {
             turn: Some(turn),
             ..self
@@ -45,9 +57,9 @@ impl Section {
     }
 
     /// With the sections up to this turn folded.
-    fn parts(&self, last_turn: u8) -> Vec<Part> {
+    fn parts(&self, last_turn: Option<FoldOrder>) -> Vec<Part> {
         match self.title {
-            Some(title) if self.turn.is_some_and(|turn| turn <= last_turn) => {
+            Some(title) if self.turn.is_some_and(|turn| Some(turn) <= last_turn) => {
                 vec![Part::Folded(title.to_owned(), self.parts.clone())]
             }
             title => title.map(Part::heading).into_iter().chain(self.parts.clone()).collect(),
@@ -56,9 +68,10 @@ impl Section {
 }
 
 pub(super) fn fitted(sections: Vec<Section>, language: Language) -> Vec<Part> {
-    let last_turn = sections.iter().filter_map(|section| section.turn).max().unwrap_or(0);
+    // The first turn, `None`, folds nothing.
+    let turns = BTreeSet::from_iter(sections.iter().map(|section| section.turn).chain([None]));
     let mut parts = Vec::new();
-    for turn in 0..=last_turn {
+    for turn in turns {
         parts = sections.iter().flat_map(|section| section.parts(turn)).collect();
         if open_words(&parts, language) <= OPEN_WORDS_MAX {
             break;
