@@ -151,7 +151,12 @@ impl<'t> Statements<'t> {
             let (kind, text, length) = self.word(first, words.last(), is_spaced);
             self.skip(length);
             self.at_line_start = false;
-            words.push(SqlWord { kind, text, is_spaced });
+            words.push(SqlWord {
+                kind,
+                text,
+                first,
+                is_spaced,
+            });
             nesting.follow(&words);
         }
         self.is_cut = words.len() == limits::SCRIPT_TABLES_BYTES;

@@ -52,7 +52,8 @@ fn end_of_long_text(line: &str) -> Option<String> {
     let (word, rest) = split_word(line);
     let word = word.to_ascii_lowercase();
     match &*word {
-        "note" | "hnote" | "rnote" | "ref" if !line.contains(':') => Some(format!("end{word}")),
+        "note" | "hnote" | "rnote" if !line.contains(':') => Some("endnote".to_owned()),
+        "ref" if !line.contains(':') => Some("endref".to_owned()),
         "title" | "header" | "footer" if rest.is_empty() => Some(format!("end{word}")),
         "legend" => Some("endlegend".to_owned()),
         "skinparam" if line.ends_with('{') => Some("}".to_owned()),
@@ -62,9 +63,15 @@ fn end_of_long_text(line: &str) -> Option<String> {
     }
 }
 
-/// `end note` can be written as one word.
+/// `end note` can be written as one word. The end of any shape of note closes each of them.
 fn is_end(line: &str, end: &str) -> bool {
-    line.len() <= end.len() + 1 && line.replace(' ', "").eq_ignore_ascii_case(end) || end == "'/" && line.ends_with(end)
+    let ends = match end {
+        "'/" => return line.ends_with(end),
+        "endnote" => &["endnote", "endhnote", "endrnote"],
+        _ => &[end][..],
+    };
+    ends.iter()
+        .any(|end| line.len() <= end.len() + 1 && line.replace(' ', "").eq_ignore_ascii_case(end))
 }
 
 /// Keeps a note or the title; other texts change nothing for a run.

@@ -9,6 +9,8 @@ pub(in crate::import) struct SqlWord {
     pub kind: SqlWordKind,
     /// Without quotes.
     pub text: String,
+    /// Its first character, which can be its opening quote.
+    pub first: char,
     /// A space or a comment stands before it.
     pub is_spaced: bool,
 }

@@ -1,14 +1,15 @@
 //! Types, functions and options of MySQL, SQL Server and SQLite, in PostgreSQL's words.
 
-use crate::import::script::{SqlWord, SqlWordKind, SqlWords, items, printed};
+use crate::import::script::{SqlWord, SqlWordKind, SqlWords, Statements, is_routine, items, printed};
 use crate::import::sql_notes::{Applied, SqlNote};
 use crate::language::identifier;
+use std::collections::BTreeSet;
 
 /// Words that end the type of a column, and begin an option.
 pub(super) const OPTIONS: &str = "not null default primary unique check references constraint collate comment on generated \
     auto_increment autoincrement identity as after first character charset using";
 
-/// Options of a column that change no result.
+/// Options of a column that change no result. Without a collation, both orders of texts are tried.
 const WITHOUT_EFFECT: &str =
     "collate|comment|after|first|character|charset|not deferrable|not for replication|on conflict ignore";
 
@@ -34,36 +35,32 @@ const FUNCTIONS: [&str; 2] = [
     "gen_random_uuid(): gen_random_uuid uuid_generate_v4 uuid newid newsequentialid",
 ];
 
-/// Products, and spellings that only they have.
-const PRODUCTS: [(&str, &[&str]); 3] = [
-    ("SQLite", &[" autoincrement", "without rowid"]),
+/// Products, and phrases that only they have.
+const PRODUCTS: [(&str, &str); 3] = [
+    ("SQLite", "autoincrement|without rowid"),
     (
         "MySQL",
-        &[
-            "auto_increment",
-            "engine=",
-            "engine = ",
-            "table `",
-            "exists `",
-            " longtext",
-            " mediumtext",
-            "tinyint(1)",
-            "int unsigned",
-        ],
+        "auto_increment|) engine|longtext|mediumtext|tinyint (|int unsigned|bigint unsigned|smallint unsigned",
     ),
-    (
-        "SQL Server",
-        &["[dbo]", "nvarchar", "uniqueidentifier", "datetime2", "identity(1"],
-    ),
+    ("SQL Server", "nvarchar|uniqueidentifier|datetime2"),
 ];
 
-/// Returns the product that a script was written for, unless that may be PostgreSQL.
+/// Returns the product that a script was written for, unless that may be PostgreSQL. Comments, texts and routines do not count.
 pub(super) fn product(script: &str) -> Option<&'static str> {
-    let code = String::from_iter(script.lines().filter_map(|line| line.split("--").next())).to_lowercase();
-    let found = PRODUCTS
-        .iter()
-        .find(|(_, spellings)| spellings.iter().any(|spelling| code.contains(spelling)));
-    found.map(|(product, _)| *product)
+    let mut found = BTreeSet::new();
+    for statement in Statements::of(script).filter(|statement| !is_routine(&statement.words)) {
+        for (at, word) in statement.words.iter().enumerate() {
+            let rest = SqlWords(&statement.words[at..]);
+            found.extend(PRODUCTS.iter().position(|(_, phrases)| rest.at(phrases)));
+            let counts_from = matches!(rest.0, [_, _, first, ..] if first.kind == SqlWordKind::Number);
+            match word.first {
+                '`' => found.insert(1),
+                '[' if word.names("dbo") => found.insert(2),
+                _ => rest.at("identity (") && counts_from && found.insert(2),
+            };
+        }
+    }
+    Some(PRODUCTS[*found.first()?].0)
 }
 
 fn translation(known: &[&'static str], name: &str) -> Option<&'static str> {
@@ -178,7 +175,9 @@ pub(super) fn options(words: &[SqlWord]) -> Vec<&[SqlWord]> {
 
 /// An option of a column. Empty if it changes no result.
 pub(super) fn column_option(mut words: SqlWords<'_>) -> String {
-    if words.0.is_empty() || words.at(WITHOUT_EFFECT) {
+    if words.at("collate") && words.0.iter().any(|word| word.names("c") || word.names("posix")) {
+        "collate \"C\"".to_owned()
+    } else if words.0.is_empty() || words.at(WITHOUT_EFFECT) {
         String::new()
     } else if words.eat("default") {
         format!("default {}", value(words.0))
@@ -208,7 +207,7 @@ pub(super) fn reference(mut words: SqlWords<'_>) -> String {
         text += &format!(" ({columns})");
     }
     while !words.0.is_empty() {
-        if !words.eat("initially deferred|match full|not for replication") {
+        if !words.eat("match full|not for replication") {
             text += &format!(" {}", printed(words.take(1)));
         }
     }

@@ -134,7 +134,8 @@ impl Translation {
         let mut rest = SqlWords(key);
         while !rest.0.is_empty() {
             let before = rest.0;
-            if rest.eat("initially deferred|nulls not distinct|match full") {
+            let is_deferred_key = !SqlWords(key).has("references") && rest.eat("initially deferred");
+            if is_deferred_key || rest.eat("nulls not distinct|match full") {
                 self.note_part(table, SqlNote::NotSimulated, &before[..before.len() - rest.0.len()]);
             } else if rest.eat("ignore_dup_key = on|ignore_dup_key )|on conflict ignore") {
                 // SQL Server and SQLite can drop a second row without an error.

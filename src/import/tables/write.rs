@@ -10,7 +10,7 @@ use crate::language::ast::{
     TableSyntax, TableUnique,
 };
 use crate::language::{self, Schema, identifier};
-use crate::model::expression::SqlType;
+use crate::model::expression::{Collation, SqlType, TypeDetail};
 use crate::model::sql::ReferentialAction;
 use std::collections::BTreeMap;
 use std::slice;
@@ -182,6 +182,9 @@ impl<'s> SchemaWriter<'s> {
         let kind = match labels {
             Some(known) if !column.of_type.written.eq_ignore_ascii_case(&known.name.text) => {
                 dialect::in_quotes(&known.name.text)
+            }
+            _ if column.of_type.detail == TypeDetail::Collated(Collation::Bytes) => {
+                format!("{} collate \"C\"", column.of_type.written)
             }
             _ => column.of_type.written.to_string(),
         };
@@ -398,6 +401,9 @@ fn foreign_key(key: &ForeignKeySyntax, child: &TableSyntax, parent: &str) -> Str
             ReferentialAction::SetNull => "set null",
         };
         entry += &format!(" on {event} {action}");
+    }
+    if key.is_deferred {
+        entry += " deferrable initially deferred";
     }
     entry
 }
