@@ -38,6 +38,8 @@ pub mod outline;
 mod parser;
 mod passwords;
 mod pasted;
+pub mod product_choice;
+pub(crate) mod safeguards;
 mod secrets;
 mod stand_ins;
 

@@ -41,6 +41,8 @@ doubt-if-partition-order = eine spätere Nachricht aus `{ $queue }` eine in eine
 doubt-if-product = der Broker `{ $broker }` sich wie das echte Produkt verhält (`{ $rules }`)
 doubt-if-prefetch = ein Empfänger ohne `prefetch` viele Nachrichten auf einmal holt (Standard bei { $product })
 doubt-if-rule = { $rule ->
+    [confirms] der Client wie bei RabbitMQ voreingestellt auf kein Publisher Confirm wartet
+    [persistence] die Nachrichten wie bei RabbitMQ voreingestellt nicht persistent sind
     [prefetched] der Client wie der Java-Client von RabbitMQ vorab geholte Nachrichten nach dem Ende seiner Verbindung noch verarbeitet
     [open-messages] unbestätigte Nachrichten wie bei RabbitMQ das `prefetch` ihres Consumers füllen
     [abandon] eine fehlgeschlagene Nachricht wie beim Processor des Service-Bus-SDK sofort wiederkommt
@@ -51,6 +53,7 @@ doubt-if-rule = { $rule ->
    *[mysql-repeatable-read] bei Repeatable Read wie bei MySQL der zweite Schreiber den ersten ohne Fehler überschreibt
 }
 doubt-if-without-faults = die Störungen des Textes ausbleiben
+doubt-if-collation = die Datenbank { $database } Texte wie `en_US` sortiert (`a` vor `B`)
 
 ## Schreibweisen, die etwas anderes bedeuten, als es scheint
 
@@ -102,6 +105,7 @@ doubt-if-second-copy = die Queue eine Nachricht ein zweites Mal zustellt, währe
 doubt-if-refusal = { $who } { $place } einen Fehler bekommt
 doubt-if-lost-reply = { $who } { $place } keine Antwort bekommt, obwohl die Anfrage ausgeführt wurde
 doubt-if-lost-request = { $who } { $place } keine Antwort bekommt, weil die Anfrage verloren geht
+doubt-if-lost-message = eine Nachricht von { $who } den Broker nicht erreicht
 # Arguments: $party, $place, $time, $who
 doubt-if-down = `{ $party }` für { $time } ausfällt, während { $who } { $place } steht
 # Arguments: $party, $place, $time, $who
@@ -140,6 +144,8 @@ correct-null-test = „{ $condition }“ schreiben
 
 trial-breaks = Wenn { $condition }: { $damage }
 trial-cure = { $rule ->
+    [safeguards] Schalte Publisher Confirms ein, und sende persistente Nachrichten an Durable Queues. Schreibe dafür `client BROKER confirms on persistence on` unter jeden Dienst, der sendet.
+    [collation] Sortiere nach einer Zahl, oder schreibe `collate "C"` hinter den Typ der Spalte. Hat deine ganze Datenbank diese Collation, schreibe das hinter ihren Namen.
     [attempts] Gib der Queue eine Dead-Letter-Queue, etwa mit `attempts 3 dead NAME`, oder entferne ihr Limit für `attempts`.
     [outage] Gib die Arbeit nach Fehlern nicht auf: Entferne jedes Limit für Versuche, die das Programm zählt, und beende jeden Block `on error` mit `fail`. Oder lass diesen Block die Arbeit in eine Queue oder Tabelle legen, die `waiting in` nennt.
     [time] Falls inzwischen ein Alter oder eine Frist abgelaufen ist, lass sie nur für erledigte Arbeit gelten, oder setze sie auf mehr als einen Tag, etwa mit `interval '2 days'` oder `expires 2d`.

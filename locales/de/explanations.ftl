@@ -172,6 +172,7 @@ why-other-receiver = { $place } gibt jede Nachricht nur einem Empfänger, und di
 why-offset-passed = { $who } bestätigte eine spätere Nachricht, und in einer Partition bestätigt das auch alle früheren.
 why-poll-closed = { $who } fuhr herunter, und der Client schrieb den Offset hinter dem ganzen letzten Poll fest. Die Arbeit an dieser Nachricht hatte noch nicht begonnen.
 why-volatile-queue = { $place } hält Nachrichten nur im Arbeitsspeicher, und der Broker fiel aus.
+why-transient-message = Die Nachricht in { $place } war nicht persistent, und der Broker fiel aus.
 why-committed-late = Die Zeile wurde nach späteren Zeilen von { $place } festgeschrieben, als die Position von { $who } schon dahinter lag.
 why-uncalled-maker = Nur ein Handler von { $service } schreibt in { $place }, und nichts ruft ihn auf.
 why-no-maker = Kein Service schreibt in { $place }.

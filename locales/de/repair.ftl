@@ -49,6 +49,7 @@ repair-rule = { $rule ->
     [keep-dead-letters] Dead Letters aufbewahren
     [state-prefetch] Prefetch begrenzen
     [refuse-when-full] ablehnen, wenn voll
+    [safe-publish] Confirms und Persistenz
     [message-group] Key für jede Nachricht
     [no-retries] keine Wiederholungen des Clients
    *[other] Outbox
@@ -100,6 +101,7 @@ edit-clause = { $edit ->
     [keep-dead-letters] eine Nachricht, deren Versuche verbraucht sind, kommt in eine Dead-Letter-Queue
     [state-prefetch] { $who } holt die Nachrichten einzeln ab und nicht alle wartenden auf einmal
     [refuse-when-full] eine volle Queue lehnt eine neue Nachricht ab und verwirft nicht mehr ihre älteste
+    [safe-publish] jeder Sender wartet auf Publisher Confirms und sendet persistente Nachrichten
     [message-group] jede Nachricht bekommt den `key`, den ihr Broker verlangt
     [no-retries] die Client-Bibliothek wiederholt eine Anfrage ohne Antwort nicht mehr
    *[other] { $who } speichert den Auftrag mit seinen Daten in einer Transaktion, und ein Relay sendet ihn aus der Outbox
@@ -212,11 +214,8 @@ assumes-client = { $rule ->
     [dead-letters] Hält nur, wenn jemand Dead Letters zurückholt: Ein Ausfall kann die Versuche einer fehlerfreien Nachricht verbrauchen, die dann dort liegt, wo das Design sie beim Aufgeben ablegt.
     [known-ids] Nimmt an, dass JetStream die Ids bestätigter Nachrichten nach einem Neustart noch kennt; ein Stream mit Work-Queue- oder Interest-Retention vergisst sie.
     [redelivery-delay] Nimmt an, dass Artemis kein `redelivery-delay` hat; mit einem überholen spätere Nachrichten eine fehlgeschlagene, auch in einer Gruppe.
-    [closed-session] Nimmt an, dass jedes Beenden als Zustellung zählt; Service Bus zählt sie nicht, wenn eine Session geschlossen wird, und die Nachricht blockiert ihre Session weiter.
     [seek] Nimmt an, dass der Consumer zu einer fehlgeschlagenen Nachricht zurückspringt; eine einfache Poll-Schleife liest dahinter weiter, und Springs Standard-Error-Handler überspringt sie nach zehn Versuchen.
     [single-ack] Nimmt an, dass ein `ack` nur für eine Nachricht gilt; mit `CLIENT_ACKNOWLEDGE` von JMS gilt es auch für alle früheren der Session.
-    [persistent] Nimmt persistente Nachrichten in einer dauerhaften Queue an; ein einfaches `basicPublish` ist nicht persistent und geht bei einem Neustart verloren (`volatile`).
-    [confirms] Hält nur mit Publisher Confirms, die in RabbitMQ-Clients standardmäßig aus sind; ohne sie sieht ein verlorenes Senden wie ein Erfolg aus.
     [postgresql] Setzt voraus, dass sich die Datenbank wie PostgreSQL verhält; die Regeln anderer Produkte werden nicht simuliert.
     [mysql] Setzt voraus, dass sich die Datenbank wie PostgreSQL verhält, standardmäßig mit Read Committed; von MySQL werden nur die Regeln für doppelte Schlüssel und für Repeatable Read probiert.
     [mysql-duplicate-key] Setzt voraus, dass ein doppelter Schlüssel die Transaktion abbricht; MySQL nimmt nur diese Anweisung zurück, und ein Commit behält die übrigen.
@@ -225,8 +224,7 @@ assumes-client = { $rule ->
     [mysql-row-count] Setzt voraus, dass ein Upsert 1 zählt, wenn es schreibt, und sonst 0; MySQLs `on duplicate key update` zählt 2 für eine geänderte Zeile und je nach Client 0 oder 1 für eine unveränderte.
     [mysql-case] Setzt voraus, dass IDs mit anderer Groß- und Kleinschreibung verschieden sind; für die Standard-Collation von MySQL sind sie gleich.
     [uuid-placeholder] Nimmt an, dass jede ID in einer `uuid`-Spalte für eine echte UUID steht; jeden anderen Text, etwa `'e1'`, lehnt PostgreSQL dort bei jedem Versuch ab.
-    [left-out] Nimmt an, dass die weggelassenen Checks, Spalten und Trigger des Schemas keine Zeile ablehnen; ihre Zeilennummern stehen in den Hinweisen.
-   *[open-poll] Nimmt an, dass ein Abruf mit seinem Prozess endet; ein offener Long Poll von SQS kann noch eine Nachricht nehmen und verbraucht damit ihren einzigen Versuch.
+   *[left-out] Nimmt an, dass die weggelassenen Checks, Spalten und Trigger des Schemas keine Zeile ablehnen; ihre Zeilennummern stehen in den Hinweisen.
 }
 assumes-without-fault = Gezählt ohne `{ $fault }`, das in diesem Entwurf nicht eintritt.
 
@@ -333,6 +331,7 @@ offer-heading = { $rule ->
     [idempotency-key] Idempotenzschlüssel mitsenden
     [unique-index] Unique-Index anlegen
     [renew-lease] Frist verlängern
+    [safe-publish] Confirms und Persistenz einschalten
    *[other] { $name }
 }
 offer-heading-in = { $rule ->

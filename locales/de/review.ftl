@@ -149,6 +149,8 @@ review-setting = { $name ->
     [reads-committed] liest nur committete Nachrichten
     [idempotent] ein idempotenter Producer
     [no-retries] die Client-Bibliothek wiederholt keine Anfrage
+    [confirms] Publisher Confirms sind eingeschaltet
+    [persistence] Nachrichten sind persistent
     [auto-commit] ein Timer committet die Offsets
     [product] läuft auf { $value }
     [topic] ein Topic für `{ $value }`

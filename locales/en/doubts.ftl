@@ -52,6 +52,8 @@ doubt-if-partition-order = a later message of `{ $queue }` overtakes one in anot
 doubt-if-product = the broker `{ $broker }` behaves like the real product (`{ $rules }`)
 doubt-if-prefetch = a receiver without `prefetch` fetches many messages at once (the default of { $product })
 doubt-if-rule = { $rule ->
+    [confirms] the client waits for no publisher confirm (RabbitMQ’s default)
+    [persistence] the messages are not persistent (RabbitMQ’s default)
     [prefetched] the client still handles its prefetched messages after its connection has ended (as RabbitMQ’s Java client does)
     [open-messages] unacknowledged messages fill the `prefetch` of their consumer (as they do with RabbitMQ)
     [abandon] a failed message comes again at once (as with the processor of the Service Bus SDK)
@@ -62,6 +64,7 @@ doubt-if-rule = { $rule ->
    *[mysql-repeatable-read] at repeatable read the second writer overwrites the first without an error (as with MySQL)
 }
 doubt-if-without-faults = the faults of the text do not happen
+doubt-if-collation = the database { $database } sorts texts as `en_US` does (`a` before `B`)
 
 ## Spellings that do not mean what they seem to mean
 
@@ -131,6 +134,7 @@ doubt-if-refusal = { $who } gets an error { $place }
 doubt-if-lost-reply = { $who } gets no reply { $place }, although the request has taken effect
 # Arguments: $place, $who
 doubt-if-lost-request = { $who } gets no reply { $place }, because the request is lost
+doubt-if-lost-message = a message of { $who } does not reach the broker
 # Arguments: $party, $place, $time, $who
 doubt-if-down = `{ $party }` goes down for { $time } while { $who } is { $place }
 # Arguments: $party, $place, $time, $who
@@ -172,6 +176,8 @@ correct-null-test = Write “{ $condition }”
 # Arguments: $condition, $damage
 trial-breaks = If { $condition }: { $damage }
 trial-cure = { $rule ->
+    [safeguards] Turn on publisher confirms, and send persistent messages to durable queues. To state that, write `client BROKER confirms on persistence on` below each service that publishes.
+    [collation] Order by a number, or write `collate "C"` behind the type of the column. If your whole database has that collation, write it behind the name of the database.
     [attempts] Give the queue a dead-letter queue, as in `attempts 3 dead NAME`, or remove its limit of `attempts`.
     [outage] Do not give the work up after errors: remove any limit of attempts that the program counts, and end each `on error` block with `fail`. Or let that block put the work into a queue or table that `waiting in` names.
     [time] If an age, deadline or expiry has run out meanwhile, let it apply only to work that is done, or set it above a day, as in `interval '2 days'` or `expires 2d`.

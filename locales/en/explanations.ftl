@@ -272,6 +272,7 @@ why-other-receiver = { $place } gives each message to only one receiver, and { $
 why-offset-passed = { $who } acknowledged a later message, and in a partition that acknowledges all earlier ones too.
 why-poll-closed = { $who } shut down, and its client committed the offset behind its whole last poll. The work on this message had not begun.
 why-volatile-queue = { $place } keeps its messages only in memory, and the broker went down.
+why-transient-message = The message in { $place } was not persistent, and the broker went down.
 # Arguments: $place, $who
 why-committed-late = The row was committed after later rows of { $place }, when the position of { $who } was already past it.
 # Arguments: $place, $service

@@ -162,6 +162,8 @@ mistake-generated-always = `{ $column }` is `generated always`, so PostgreSQL re
 # Arguments: $column, $line
 mistake-cached-order = Line { $line } orders by `{ $column }`. But with `cache` each connection draws from a block of its own, so a later row can get a smaller number. Write `cache 1`, here and in your database.
 mistake-drops-table = This drops the table `{ $table }`, which stands above. If the line belongs to the Down part of a migration, delete that part.
+mistake-calendar-time = This line compares the clock with a Unix time, but a run has no date: it begins at second 0. Write that time from the start of the run, such as `-3600` for an hour before it and `60` for a minute after it.
+mistake-unreadable-check = Crashpoint cannot evaluate this `check`, and a step writes a column that it tests. Write it with `like`, `in`, `length`, or `~` with `[a-z]` in place of `\w`. If all values of this scenario pass it, delete it.
 # Arguments: $clause, $position
 mistake-no-item-at = `{ $clause } { $position }` names no item of this select. Write the name of a column.
 mistake-no-sql-clause = Crashpoint's SQL has no `{ $construct }`. Leave it out.
@@ -182,8 +184,9 @@ mistake-other-database = `{ $found }` is not simulated: every `database` behaves
 mistake-foreign-table = Table `{ $table }` is in database `{ $database }`, and the rest of this statement uses another one. Move the table there, or use one statement for each database.
 # Arguments: $found, $wanted
 mistake-other-broker = `{ $found }` is not simulated. Leave it out and write the rules yourself, as in `{ $wanted }`.
-# Arguments: $catch, $found, $wanted
-mistake-other-broker-catching = `{ $found }` is not simulated. Leave it out and write the rules yourself, as in `{ $wanted }`. Put the steps of each `receive` into a `try`, also its `ack`, and write just the line `{ $catch }` below it.
+# Arguments: $rules, $word
+mistake-share-group = `like kafka` stands for consumer groups, which have no `{ $word }`: for these, leave it out. For a share group, leave out `like kafka` and write the rules yourself, as in `{ $rules }`.
+other-broker-catch = Put the steps of each `receive` into a `try`, also its `ack`, and write just the line `{ $catch }` below it.
 other-broker-differs = { $broker ->
     [pubsub] Its client libraries extend the deadline, so begin each `receive` with `keep m every 5s`. That leaves out that it can deliver again without any failure.
     [nsq] The five attempts are those of its Go client. That leaves out the messages that NSQ writes to disk.
@@ -196,6 +199,7 @@ other-broker-differs = { $broker ->
     [mqtt] That is QoS 0. It leaves out shared subscriptions, and QoS 1 and 2, which keep messages for an absent receiver only in a persistent session.
     [log] Use the partitions and the retention of your stream. That leaves out that a reader without a checkpoint often begins at the end (write `client BROKER starts at end`).
     [redpanda] It has Kafka’s protocol and clients; the rules were compared with Kafka only.
+    [share-group] That leaves out that a record returns at once when its connection ends, and that a new group misses all earlier records.
     [pulsar] An unacknowledged message returns when its connection ends. That leaves out that a new subscription misses all earlier messages.
     [fan-out] Write each target as `queue QUEUE attempts 30 drop order any`, with the attempts of your retry policy. That leaves out that it can deliver twice without any failure.
     [activemq] That is ActiveMQ Classic with persistent messages. Write `prefetch 1000` in each `receive` line. That leaves out its wait of 1 s between attempts. For Artemis write `like artemis`.
@@ -212,6 +216,7 @@ other-broker-consumers = { $kind ->
     [group] Of two consumers of a group, one gets the entry; with XREAD or in different groups, both do.
     [each] Of two consumers, both get the message, also two instances of one service. So give each its own service and its own `queue QUEUE at most once`, and do not write `x2`.
     [partition] Of two consumers of a group, the one that owns the partition gets the record; each group gets all records.
+    [share-group] Of two consumers of a share group, one gets the record; each group gets all records.
     [pulsar] Of two consumers of a subscription, one gets the message, and by default the second cannot connect; each subscription gets a copy.
     [target] Of two consumers with a subscription or target each, both get the event.
     [jms] Of two consumers of a queue, one gets the message; on a topic, each subscription gets a copy.
@@ -228,6 +233,7 @@ other-broker-exception = { $kind ->
     [pending] After an exception in the handler, an entry without XACK stays pending.
     [gone] After an exception in the handler, the message does not come again.
     [kinesis] After an exception in the handler, its client library skips the records; without the `try`, a run would repeat them.
+    [share-group] After an exception in the handler, the next poll by default accepts the record; leave out the `try` if your code releases it.
     [eventhubs] After an exception in the handler, Azure Functions by default skips the events; without the `try`, a run would repeat them.
     [pulsar] After an exception in the handler, its Java client only logs it, and the message stays unacknowledged; without the `try`, a run would repeat it at once.
     [solace] After an exception in the handler, its JavaScript client leaves the message unacknowledged; without the `try`, a run would repeat it at once.

@@ -50,6 +50,7 @@ repair-rule = { $rule ->
     [keep-dead-letters] keep dead letters
     [state-prefetch] limit the prefetch
     [refuse-when-full] refuse when full
+    [safe-publish] confirms and persistence
     [message-group] a key for each message
     [no-retries] no retries of the client
    *[other] outbox
@@ -103,6 +104,7 @@ edit-clause = { $edit ->
     [keep-dead-letters] a message that has used up its attempts moves to a dead-letter queue
     [state-prefetch] { $who } fetches one message at a time, and not all that wait
     [refuse-when-full] a full queue refuses a new message, and no longer drops its oldest one
+    [safe-publish] each sender waits for publisher confirms, and sends persistent messages
     [message-group] each message gets the `key` that its broker asks for
     [no-retries] the client library no longer repeats a request that got no answer
    *[other] { $who } saves its request in an outbox, in one transaction with its data, and a relay sends it
@@ -227,11 +229,8 @@ assumes-client = { $rule ->
     [dead-letters] Holds only if somebody brings dead letters back: an outage can use up the attempts of a sound message, which then rests where the design puts it on giving up.
     [known-ids] Assumes that JetStream still knows the ids of acknowledged messages after a restart; a work-queue or interest stream forgets them.
     [redelivery-delay] Assumes that Artemis has no `redelivery-delay`; with one, later messages pass a failed one, also within a group.
-    [closed-session] Assumes that each exit counts as a delivery; Service Bus does not count it when a session is closed, so the message keeps blocking its session.
     [seek] Assumes that the consumer seeks back to a failed message; a plain loop of polls goes on behind it, and Spring’s default error handler skips it after ten attempts.
     [single-ack] Assumes that an `ack` covers one message; with `CLIENT_ACKNOWLEDGE` of JMS it covers all earlier ones of the session too.
-    [persistent] Assumes persistent messages in a durable queue; a plain `basicPublish` is not persistent, and a restart loses it (`volatile`).
-    [confirms] Holds only with publisher confirms, which RabbitMQ’s clients have off by default; without them a lost publish looks like a success.
     [postgresql] Assumes that the database behaves as PostgreSQL; the rules of other products are not simulated.
     [mysql] Assumes that the database behaves as PostgreSQL, whose default is read committed; of MySQL, only the rules for a duplicate key and for repeatable read are tried.
     [mysql-duplicate-key] Assumes that a duplicate key aborts the transaction; on MySQL it undoes only its statement, and a commit keeps the others.
@@ -240,8 +239,7 @@ assumes-client = { $rule ->
     [mysql-row-count] Assumes that an upsert counts 1 if it writes and 0 if not; MySQL’s `on duplicate key update` counts 2 for a changed row, and 0 or 1 for an unchanged one, depending on the client.
     [mysql-case] Assumes that ids which differ in case are different; MySQL’s default collation takes them for the same.
     [uuid-placeholder] Assumes that each id in a `uuid` column stands for a real uuid; PostgreSQL refuses any other text there, such as `'e1'`, at every attempt.
-    [left-out] Assumes that the checks, columns and triggers that are left out of the schema refuse no row; the notes have their lines.
-   *[open-poll] Assumes that a receive ends with its process; an open long poll of SQS can still take a message, which uses up its only attempt.
+   *[left-out] Assumes that the checks, columns and triggers that are left out of the schema refuse no row; the notes have their lines.
 }
 assumes-without-fault = Counted without `{ $fault }`, which does not happen in this design.
 
@@ -374,6 +372,7 @@ offer-heading = { $rule ->
     [idempotency-key] add an idempotency key
     [unique-index] add a unique index
     [renew-lease] renew the lease
+    [safe-publish] turn on confirms and persistence
    *[other] { $name }
 }
 # Arguments: $heading, $service, $rule

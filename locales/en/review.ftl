@@ -167,6 +167,8 @@ review-setting = { $name ->
     [reads-committed] reads committed messages only
     [idempotent] an idempotent producer
     [no-retries] the client library repeats no request
+    [confirms] publisher confirms are on
+    [persistence] messages are persistent
     [auto-commit] a timer commits the offsets
     [product] runs on { $value }
     [topic] a topic for `{ $value }`

@@ -195,7 +195,10 @@ impl Database {
                 };
                 self.finish(session, set.map(|()| Value::Null), stamp)
             }
-            Statement::Commit => self.commit_if_serializable(session, stamp),
+            Statement::Commit | Statement::PrepareTransaction(_) => match Execution::of_commit(self, schema, session) {
+                Some(check) => self.run(schema, session, statement, parameters, stamp, check, None),
+                None => self.commit_or_prepare(session, statement, parameters, stamp),
+            },
             Statement::Rollback => Effects::done(Ok(Value::Null), self.rollback(session)),
             Statement::Savepoint(name) => {
                 let set = self.savepoint(session, name);
@@ -205,7 +208,6 @@ impl Database {
                 Ok(woken) => Effects::done(Ok(Value::Null), woken),
                 Err(failure) => self.finish(session, Err(failure), stamp),
             },
-            Statement::PrepareTransaction(id) => self.prepare(session, identifier(id, parameters, stamp)),
             Statement::CommitPrepared(id) | Statement::RollbackPrepared(id) => {
                 let commits = matches!(statement, Statement::CommitPrepared(_));
                 match self.end_prepared(session, identifier(id, parameters, stamp), commits, stamp) {
@@ -268,8 +270,8 @@ impl Database {
         if !self.is_deadlocked(session) {
             return None;
         }
-        self.session_mut(session).waiting = None;
-        let woken = self.abort(session);
+        let wait = self.session_mut(session).waiting.take();
+        let woken = self.refuse(session, wait.is_some_and(|wait| wait.execution.is_of_commit));
         let failure = Failure::new(ErrorClass::Deadlock, "deadlock detected");
         Some(Effects::done(Err(failure), woken))
     }
@@ -425,6 +427,10 @@ impl Database {
         }
         let has_waited = waited.is_some();
         let mut effects = match outcome {
+            Ok(_) if execution.is_of_commit => self.commit_or_prepare(session, statement, parameters, stamp),
+            Err(Interruption::Fails(failure)) if execution.is_of_commit => {
+                Effects::done(Err(failure), self.rollback(session))
+            }
             Ok(value) => {
                 drop(execution);
                 self.finish(session, Ok(value), stamp)
@@ -445,6 +451,19 @@ impl Database {
             effects.woken.extend(self.wake());
         }
         effects
+    }
+
+    fn commit_or_prepare(
+        &mut self,
+        session: SessionId,
+        statement: &Statement,
+        parameters: &[Value],
+        stamp: Stamp,
+    ) -> Effects {
+        match statement {
+            Statement::PrepareTransaction(id) => self.prepare(session, identifier(id, parameters, stamp)),
+            _ => self.commit_if_serializable(session, stamp),
+        }
     }
 
     /// After a statement: aborts the transaction if it failed, commits it if it is implicit.

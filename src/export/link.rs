@@ -40,6 +40,7 @@ pub use crate::language::fault_lines;
 
 use crate::base::texts::{self, Language};
 use crate::catalog::scenarios::{self, Preset};
+use crate::language::product_choice::without_kafka_leases;
 
 /// Longest fragment, in characters. Longer texts have to be shared as files.
 pub const FRAGMENT_LIMIT: usize = crate::base::limits::LINK_CHARACTERS;
@@ -223,8 +224,14 @@ pub fn read_among(received: &str, presets: &[Preset]) -> Result<Decoded<Link>, L
         });
     }
     match format_number(fragment) {
-        Some(1) => Ok(v1::decode(fragment, presets)?.map(Link::Scenario)),
-        Some(2) => Ok(v2::decode(fragment, presets)?.map(Link::Comparison)),
+        Some(1) => Ok(v1::decode(fragment, presets)?.map(|shared| {
+            let text = without_kafka_leases(shared.text);
+            Link::Scenario(SharedScenario { text, ..shared })
+        })),
+        Some(2) => Ok(v2::decode(fragment, presets)?.map(|compared| {
+            let texts = compared.texts.into_iter().map(without_kafka_leases).collect();
+            Link::Comparison(SharedComparison { texts, ..compared })
+        })),
         Some(newer) => Err(LinkError::FutureFormat(newer)),
         None => Err(LinkError::NotOurs),
     }

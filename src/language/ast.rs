@@ -72,6 +72,8 @@ pub struct File {
     pub expected: Option<Vec<ExpectedFinding>>,
     /// The text can make a uuid in another spelling than the usual one.
     pub respells_uuids: bool,
+    /// It may turn a number into a time, or a time into a number.
+    pub converts_times: bool,
     pub timers: crate::model::program::settings::Timers,
 }
 
@@ -127,6 +129,8 @@ pub enum ExpressionKind {
     ArrayCast(Expression, SqlType),
     /// `x::job_state`, to a type that PostgreSQL does not have by itself.
     EnumCast(Expression, Ident),
+    /// `x::varchar(20)`.
+    CutText(Expression, i64),
     Call(Ident, Vec<Expression>),
     /// `count(*)`.
     CountAll,

@@ -22,11 +22,11 @@ mod variables;
 pub(crate) use expression::is_uuid_function;
 
 use super::ast::File;
-use super::diagnostics::Diagnostic;
+use super::diagnostics::{Diagnostic, Mistake, Problem, Span};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::expression::Function;
-use crate::model::program::value_flow::poll_waits_for_time;
+use crate::model::program::value_flow::{line_with_date, poll_waits_for_time};
 use crate::model::program::{Program, Request, Scenario, Service, chance, id_series};
 use crate::model::sql::{DatabaseSchema, Default, Statement};
 use std::rc::Rc;
@@ -67,6 +67,7 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     settings::check_offsets(file, &settings, &services, &symbols, diagnostics);
     let promises = promise::promises(file, &symbols, diagnostics);
     settings.allowed_differences = promise::allowed_differences(file, &symbols, diagnostics);
+    settings.open_collations = symbols.declared.open_collations.take();
     id_series::assign(&mut symbols.databases, &services);
     settings.chance_decisions = chance::decisions(&services);
     find_transaction_ids(&mut symbols.databases, &services);
@@ -87,6 +88,16 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     // The code of a text with errors has gaps, and never runs.
     if diagnostics.is_empty() {
         diagnostics.extend(tables::ordered_cached_numbers(file, &program));
+    }
+    if diagnostics.is_empty() && file.converts_times {
+        diagnostics.extend(line_with_date(&program).map(|line| {
+            let place = Span {
+                line,
+                column: 1,
+                length: 0,
+            };
+            Diagnostic::new(place, Problem::Mistake(Mistake::CalendarTime))
+        }));
     }
     if diagnostics.is_empty() && poll_waits_for_time(&program) {
         let settings = Rc::make_mut(&mut program.settings);

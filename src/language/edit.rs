@@ -1,4 +1,4 @@
-//! Edits the fault lines of a text, or the product of a broker, and leaves everything else unchanged.
+//! Edits the fault lines of a text, and leaves everything else unchanged.
 //!
 //! Works on texts with errors too: markers stay movable while another line is being typed.
 
@@ -114,15 +114,6 @@ pub fn insert_promise(text: &str, promise: &str) -> String {
     }
 }
 
-/// Sets the product of a broker, or removes it. Returns `None` if the text has no such broker.
-pub fn set_product(text: &str, broker: &str, product: Option<&str>) -> Option<String> {
-    let outline = Outline::new(text);
-    let words = &outline.declared("broker").find(|block| block.name() == broker)?.words;
-    let (start, end) = (words.get(1)?.span().end, words.span().end);
-    let like = product.map_or_else(String::new, |product| format!(" like {product}"));
-    Some(format!("{}{like}{}", &text[..start], &text[end..]))
-}
-
 /// Inserts lines before line `line`, with the line ends of the text. Returns the new text and `line`.
 fn put(outline: &Outline<'_>, line: u32, lines: &str) -> (String, u32) {
     let newline = if outline.text.contains("\r\n") { "\r\n" } else { "\n" };
@@ -232,27 +223,6 @@ mod tests {
                     .any(|found| found.line == line && found.fault == new)
             );
         }
-    }
-
-    #[test]
-    fn a_product_is_set_switched_and_removed() {
-        let plain = "scenario s\nbroker a -- first\n  queue q\nbroker b\n";
-        let sqs = "scenario s\nbroker a like sqs-fifo -- first\n  queue q\nbroker b\n";
-        let rabbit = "scenario s\nbroker a like rabbitmq -- first\n  queue q\nbroker b\n";
-        assert_eq!(set_product(plain, "a", Some("sqs-fifo")).as_deref(), Some(sqs));
-        assert_eq!(set_product(sqs, "a", Some("rabbitmq")).as_deref(), Some(rabbit));
-        assert_eq!(set_product(rabbit, "a", None).as_deref(), Some(plain));
-        assert_eq!(set_product(plain, "a", None).as_deref(), Some(plain));
-        assert_eq!(
-            set_product("scenario s\r\nbroker b\r\n", "b", Some("sqs")).as_deref(),
-            Some("scenario s\r\nbroker b like sqs\r\n")
-        );
-        assert_eq!(
-            set_product("broker ü like", "ü", Some("sqs")).as_deref(),
-            Some("broker ü like sqs")
-        );
-        assert_eq!(set_product(plain, "c", Some("sqs")), None);
-        assert_eq!(set_product("broker", "broker", Some("sqs")), None);
     }
 
     #[test]

@@ -60,6 +60,7 @@ impl Parser {
         declaration::read_topics_as_logs(&mut file);
         file.timers = timers::of(lines);
         file.respells_uuids = lines.iter().any(uuids::respells);
+        file.converts_times = lines.iter().any(converts_times);
         file
     }
 
@@ -290,4 +291,13 @@ fn names(cursor: &mut Cursor<'_>) -> Parsed<Vec<Ident>> {
         names.push(cursor.name()?);
     }
     Ok(names)
+}
+
+fn converts_times(line: &SourceLine<'_>) -> bool {
+    let mut tokens = line.tokens.iter();
+    tokens.any(|token| {
+        ["extract", "date_part", "to_timestamp"]
+            .iter()
+            .any(|word| token.is_word(word))
+    }) || line.children.iter().any(converts_times)
 }

@@ -3,7 +3,7 @@
 //! | what cannot be read | becomes |
 //! |---|---|
 //! | a statement without effect; a table, function, view or type that no step or promise depends on | a note |
-//! | a `check`; a column that nothing reads; a trigger that only notifies or sets such a column | an assumption |
+//! | a `check` of columns that no step writes; a column that nothing reads; a trigger that only notifies or sets such a column | an assumption |
 //! | anything else: it can write a row, raise an error or make a key | an error |
 //!
 //! The parser and the compiler decide what can be read, so a valid text is never changed. `statements` answers their errors, and

@@ -23,7 +23,7 @@ mod visit;
 
 pub use evaluate::{aggregate, evaluate, is_true};
 pub(crate) use evaluate::{
-    array_items, cast, is_json, looks_like_json, normal_uuid, parse_interval, several_rows, type_name,
+    array_items, cast, is_json, looks_like_json, normal_uuid, parse_interval, regex, several_rows, type_name,
 };
 
 /// Prefixes with which [`Function::Fresh`] gives a uuid of version 4 or 7. The databases have other ones.
@@ -210,6 +210,11 @@ pub enum Function {
     Fitted,
     /// JSON as `jsonb` gives it back.
     StoredJson,
+    /// A whole number that must have 16 bits.
+    SmallInt,
+    Float(FloatStep),
+    /// A text that sorts as its argument does in a language. It ends with that argument, as its third part.
+    CollationKey,
     // In SQL only.
     /// `clock_timestamp()`: the current instant, also within a transaction.
     Clock,
@@ -237,6 +242,10 @@ pub enum Function {
     Like,
     /// `x ilike pattern`: ignores case.
     ILike,
+    /// `x ~ pattern`, with a regular expression.
+    Matches,
+    /// `x ~* pattern`: ignores case.
+    IMatches,
     /// `array[a, b]`. Arrays are texts, `{a,b}`.
     Array,
     /// `x::text[]`, also of a list of the program.
@@ -297,6 +306,36 @@ impl Function {
     }
 }
 
+/// Separates the parts of a [`Function::CollationKey`].
+pub(crate) const KEY_SEPARATOR: &str = "\u{1}";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum FloatWidth {
+    Real,
+    Double,
+}
+
+/// A conversion of a floating-point number. Its value is the shortest decimal number that stands for it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum FloatStep {
+    /// The nearest number of this width. As a right operand, it makes its operator compute with that width.
+    To(FloatWidth),
+    RealAsDouble,
+    /// Rounds half to even.
+    Whole,
+    /// Keeps the digits that this width is sure of.
+    AsNumeric(FloatWidth),
+}
+
+/// The order of texts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Collation {
+    /// `"C"`: capitals come first.
+    Bytes,
+    /// As in a dictionary: `a`, `A`, `b`.
+    Language,
+}
+
 /// `pg_advisory_lock` and its three relatives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct AdvisoryLock {
@@ -326,7 +365,7 @@ pub enum SqlType {
     Boolean,
     Timestamptz,
     Interval,
-    /// `numeric`. It also stands in for `double precision`.
+    /// `numeric`, and the values of `double precision`.
     Numeric,
 }
 
@@ -341,6 +380,10 @@ pub enum TypeDetail {
     /// `citext`: texts that differ only in case are equal.
     CaseFree,
     Uuid,
+    SmallInt,
+    Float(FloatWidth),
+    /// A text with `collate`.
+    Collated(Collation),
     /// With the type of its items.
     Array(SqlType),
     /// `numeric(10, 2)`.
@@ -358,6 +401,7 @@ pub enum StoredForm {
         digits: i64,
         places: i64,
     },
+    Float(FloatWidth),
     Jsonb,
     /// The usual spelling.
     Uuid,

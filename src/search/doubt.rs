@@ -14,6 +14,7 @@ use crate::judge::describe;
 use crate::judge::verdict::label::quoted;
 use crate::judge::verdict::{self, Finding, Verdict};
 use crate::language::edit;
+use crate::model::program::product::Clause;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{
     Fault, FindingKind, Point, Program, PromiseKind, RESTART_DEFAULT, Relation, Scenario, Side,
@@ -56,6 +57,8 @@ pub(super) enum Condition {
     /// With the line of the select.
     RowOrder(u32),
     MessageOrder,
+    /// This database orders texts as a language does.
+    Collation(Name),
     Partitions(Name),
     /// No text can state this order, so its doubt has a line and no run.
     PartitionOrder(Name),
@@ -70,6 +73,8 @@ pub(super) enum Condition {
     Prefetch(&'static str),
     /// The name of a default that no text can state, so its doubt has a line and no run.
     Rule(&'static str),
+    /// A client lacks this safeguard, as it does by default.
+    Without(Clause),
     Pause,
     /// With the queue whose attempts it uses up, if it does.
     Outage(Option<Name>),
@@ -280,9 +285,12 @@ impl Condition {
             Condition::CrashDuringCall => DoubtKind::CrashDuringCall,
             Condition::RowOrder(_)
             | Condition::MessageOrder
+            | Condition::Collation(_)
             | Condition::Partitions(_)
             | Condition::PartitionOrder(_) => DoubtKind::Order,
-            Condition::Product { .. } | Condition::Prefetch(_) | Condition::Rule(_) => DoubtKind::Product,
+            Condition::Product { .. } | Condition::Prefetch(_) | Condition::Rule(_) | Condition::Without(_) => {
+                DoubtKind::Product
+            }
             Condition::WithoutFaults => DoubtKind::WithoutFaults,
         }
     }
@@ -295,6 +303,8 @@ impl Condition {
         };
         match (self, breach) {
             (Condition::Rule(rule), _) => Some(rule),
+            (Condition::Collation(_), _) => Some("collation"),
+            (Condition::Without(_), _) => Some("safeguards"),
             (Condition::Product { redelivers: false, .. }, _) => Some("single-delivery"),
             (Condition::Outage(Some(_)), _) => Some("attempts"),
             (Condition::Outage(None), Some((FindingKind::Lost | FindingKind::Stuck, _))) => Some("outage"),
@@ -331,11 +341,13 @@ impl Condition {
             Condition::CloseItems => texts::doubt_if_close_items(language).to_owned(),
             Condition::RowOrder(line) => texts::doubt_if_row_order(language, line),
             Condition::MessageOrder => texts::doubt_if_message_order(language).to_owned(),
+            Condition::Collation(database) => texts::doubt_if_collation(language, database),
             Condition::Partitions(queue) => texts::doubt_if_partitions(language, queue),
             Condition::PartitionOrder(queue) => texts::doubt_if_partition_order(language, queue),
             Condition::Product { broker, rules, .. } => texts::doubt_if_product(language, broker, rules),
             Condition::Prefetch(product) => texts::doubt_if_prefetch(language, product),
             Condition::Rule(rule) => texts::doubt_if_rule(language, rule).to_string(),
+            Condition::Without(safeguard) => texts::doubt_if_rule(language, safeguard.text()).to_string(),
             Condition::WithoutFaults => texts::doubt_if_without_faults(language).to_owned(),
         })
     }
@@ -389,6 +401,7 @@ fn fault_clause(fault: &Fault, condition: &Condition, program: &Program, languag
         (Fault::DeliverAgain(_), _) => texts::doubt_if_second_copy(language, &who),
         (Fault::Refuse(_), _) => texts::doubt_if_refusal(language, &place(Side::During), &who),
         (Fault::LoseReply(_), _) => texts::doubt_if_lost_reply(language, &place(Side::During), &who),
+        (Fault::LoseRequest(_), Condition::Without(_)) => texts::doubt_if_lost_message(language, &who),
         (Fault::LoseRequest(_), _) => texts::doubt_if_lost_request(language, &place(Side::During), &who),
         (Fault::Down(party, _, time), _) => texts::doubt_if_down(
             language,

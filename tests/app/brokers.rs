@@ -47,7 +47,10 @@ fn choosing_a_product_edits_the_text_as_one_undo_step() {
     let effects = set(&mut model, Some("rabbitmq"));
     assert_eq!(
         &*model.session.text,
-        before.replace("broker sqs\n", "broker sqs like rabbitmq\n")
+        before.replace("broker sqs\n", "broker sqs like rabbitmq\n").replace(
+            "service Claims\n",
+            "service Claims\n  client sqs confirms on persistence on\n"
+        )
     );
     // RabbitMQ has no lease: the bank's 40 s are waited for.
     assert_eq!(verdict(&model), Verdict::Healthy);
@@ -147,7 +150,7 @@ fn every_preset_can_be_read_with_every_product() {
         let scenario = language::parse(preset.text).expect("a preset");
         for broker in &scenario.program.brokers {
             for product in product::all() {
-                let text = language::edit::set_product(preset.text, &broker.name, Some(product.name));
+                let text = language::product_choice::set_product(preset.text, &broker.name, Some(product.name));
                 let read = language::parse(&text.expect("the broker's line"));
                 assert!(read.is_ok(), "{} like {}: {read:?}", preset.id, product.name);
             }

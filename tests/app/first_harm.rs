@@ -253,7 +253,7 @@ fn an_offer_names_its_service() {
     let offer = cards(&with_first_offer(SAGA)).remove(0);
     assert_eq!(
         offer.name,
-        "Add an outbox to seat-service, add an inbox to trip-api, add a dead-letter queue"
+        "Add an outbox to seat-service, add an inbox to trip-api, add a dead-letter queue, turn on confirms and persistence"
     );
     assert!(
         offer.sentence.starts_with("seat-service saves its request"),

@@ -29,7 +29,7 @@ const LEFT_OUT: [&str; 22] = [
     "create view keys as select 'MARK' as token;",
     "create server s foreign data wrapper w options (token 'MARK');",
     "create table vault (id int, token text default 'MARK', shape polygon check (shape ~= 'MARK'));\n  insert into vault (id, token) values (1, 'MARK');",
-    "alter table orders add check (id::text ~ 'MARK');",
+    "alter table orders add column remark text check (remark similar to 'MARK');",
     "\\echo don't\n  \\set token MARK",
     "-- +goose Up\n  create index on orders (id);\n  -- +goose Down\n  update orders set id = length('MARK');",
 ];

@@ -94,7 +94,11 @@ fn the_steps_after_an_error_are_those_of_the_broker() {
 #[test]
 fn a_message_that_is_not_given_back_is_lost_and_an_id_of_the_broker_stops_no_repeat() {
     let on_kafka = replaced(&input("no-ack"), "like rabbitmq", "like kafka");
-    for (text, harm) in [(on_kafka, "error: lost"), (input("broker-id"), "error: duplicate")] {
+    for (text, harm) in [
+        (input("no-ack"), "error: lost"),
+        (on_kafka, "error: lost"),
+        (input("broker-id"), "error: duplicate"),
+    ] {
         assert_has(&crate::texts::command(&["check"], &text).1, &[harm]);
     }
 }

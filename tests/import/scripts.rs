@@ -217,9 +217,9 @@ fn the_changes_of_other_databases_are_translated() {
          create table b (a int not null references a on delete set null deferrable initially deferred, n int);",
         &[
             "table a (id int primary key)",
-            "table b (a int not null, n int, foreign key (a) references a on delete set null)",
+            "table b (a int not null, n int, foreign key (a) references a on delete set null deferrable initially deferred)",
         ],
-        &["b: initially deferred"],
+        &[],
     );
 }
 

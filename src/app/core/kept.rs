@@ -4,6 +4,7 @@
 //! becomes a copy.
 
 use crate::base::sorting::SharedSort;
+use crate::language::product_choice::without_kafka_leases;
 use std::rc::Rc;
 
 pub type KeptKey = u32;
@@ -93,7 +94,7 @@ pub fn answer(storage: &mut impl Storage, request: StorageRequest) -> StorageAns
             text,
             unrepaired,
         } => {
-            let stored = before.as_ref().and_then(|before| storage.read(before.key));
+            let stored = before.as_ref().and_then(|before| read(storage, before.key));
             let own = before.filter(|before| stored.as_deref() == Some(&*before.text));
             let is_copy = own.is_none() && stored.is_some();
             let key = own.map_or_else(|| free_key(storage), |own| own.key);
@@ -128,7 +129,7 @@ pub fn answer(storage: &mut impl Storage, request: StorageRequest) -> StorageAns
         }
         StorageRequest::Restore(kept) => answer(storage, StorageRequest::Add(vec![kept.text])),
         StorageRequest::Remove(kept) => {
-            let is_known = storage.read(kept.key).as_deref() == Some(&*kept.text);
+            let is_known = read(storage, kept.key).as_deref() == Some(&*kept.text);
             if is_known && !write(storage, kept.key, None, None) {
                 return StorageAnswer::Refused;
             }
@@ -148,17 +149,21 @@ fn write(storage: &mut impl Storage, key: KeptKey, text: Option<&str>, unrepaire
     true
 }
 
+fn read(storage: &impl Storage, key: KeptKey) -> Option<String> {
+    storage.read(key).map(without_kafka_leases)
+}
+
 fn list(storage: &impl Storage) -> Vec<KeptScenario> {
     let mut keys = storage.keys();
     keys.sort_shared_by(|one, other| other.cmp(one));
-    let read = |key| {
+    let kept = |key| {
         Some(KeptScenario {
             key,
-            text: storage.read(key)?.into(),
+            text: read(storage, key)?.into(),
             unrepaired: storage.read_unrepaired(key).map(Rc::from),
         })
     };
-    keys.into_iter().filter_map(read).collect()
+    keys.into_iter().filter_map(kept).collect()
 }
 
 fn free_key(storage: &impl Storage) -> KeptKey {

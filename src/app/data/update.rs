@@ -3,7 +3,7 @@
 use crate::app::core::command::Command;
 use crate::app::core::session::{NoticeKind, Session};
 use crate::base::value::Name;
-use crate::language::edit;
+use crate::language::product_choice::switch_product;
 use crate::model::program::product;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,6 +20,6 @@ pub fn update(message: &DataMessage, session: &Session) -> Vec<Command> {
     if product.as_ref().is_some_and(|name| product::find(name).is_none()) {
         return Vec::new();
     }
-    let text = edit::set_product(&session.text, broker, product.as_deref());
+    let text = switch_product(&session.text, broker, product.as_deref());
     text.map(|text| Command::Edit(text.into())).into_iter().collect()
 }

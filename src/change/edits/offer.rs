@@ -13,6 +13,7 @@ use super::DiffLine;
 use super::design::candidate::Candidate;
 use super::design::settings::ChangedSetting;
 use super::design::side_effects::SlowLock;
+use super::table::SAFE_PUBLISH;
 use super::table::{EditTrait, edit_named, joined_names};
 use crate::base::texts::{self, Language};
 use crate::base::translated::capitalised;
@@ -20,6 +21,7 @@ use crate::base::value::Name;
 use crate::catalog::scenarios::Preset;
 use crate::judge::describe::reaches_people;
 use crate::judge::verdict::Verdict;
+use crate::language::safeguards::{self, SAFEGUARDS};
 use crate::search::{Assumption, CrashOutcomes, Doubt, DoubtKind, PointCount};
 use accepted_failure::AcceptedFailure;
 use design_costs::DesignCosts;
@@ -97,11 +99,24 @@ impl Offer {
     /// Takes the text of a candidate, its difference from the `original`, and its slow lock.
     pub(super) fn take_text(&mut self, offered: &Candidate, original: &str) {
         self.text = offered.run.text_with_expectation();
+        self.state_safeguards(offered);
         self.difference = super::difference(original, &self.text);
         self.slow_lock = offered
             .slow_lock
             .clone()
             .filter(|_| offered.parties_in_transaction.is_empty());
+    }
+
+    /// Confirms and persistence change no run, so the search need not combine them with other edits. But no repair may lack them.
+    pub(super) fn state_safeguards(&mut self, offered: &Candidate) {
+        if (self.holds() || self.is_textbook_form)
+            && !offered.proposal.edits.is_empty()
+            && let Some(text) = safeguards::stated(&self.text, offered.program(), &SAFEGUARDS, "on")
+        {
+            self.text = text;
+            self.edits.retain(|name| *name != SAFE_PUBLISH);
+            self.edits.push(SAFE_PUBLISH);
+        }
     }
 
     /// False if the user's text was too large to try a crash at each of its crash points, or if that is still to come.

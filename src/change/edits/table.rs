@@ -38,12 +38,14 @@ use crate::model::program::FindingKind::{self, *};
 use row::EditTrait::*;
 use row::MovedPart::*;
 
+pub(super) const SAFE_PUBLISH: &str = "safe-publish";
+
 const REPEATED: &[FindingKind] = &[Duplicate, WrongValue];
 const MISSING: &[FindingKind] = &[Lost, Stuck, WrongValue];
 const GIVEN_UP: &[FindingKind] = &[Lost, Stuck, DeadLettered];
 
 /// Edits that an offer can name, in its order.
-pub static EDITS: [Edit; 48] = [
+pub static EDITS: [Edit; 49] = [
     Edit::new("outbox", switched::outbox)
         .against(&[Phantom, Lost, Stuck, WrongValue])
         .with_traits(&[AddsRelay, MayRepeat])
@@ -188,6 +190,8 @@ pub static EDITS: [Edit; 48] = [
         .against(&[Duplicate])
         .with_traits(&[Blunt]),
     Edit::new("message-group", messages::message_group).against(&[Lost, Stuck, Blocked]),
+    // Each other offer that holds includes it; see `Offer::state_safeguards`.
+    Edit::new(SAFE_PUBLISH, clients::safe_publish).against(MISSING),
 ];
 
 /// `None` for the name of a choice or of a changed number.

@@ -2,7 +2,7 @@
 
 use super::context::Context;
 use super::{Broker, BrokerEvent, InFlight, Receiver};
-use crate::base::fact::Stamp;
+use crate::base::fact::{EventId, Stamp};
 use crate::model::program::QueueSchema;
 use rpds::RedBlackTreeMap;
 
@@ -78,6 +78,7 @@ impl Broker {
             if schema.rules.volatile {
                 self.queues[queue].clear();
             }
+            self.drop_transient(queue);
             if self.has_partitions(queue as u16) {
                 if !self.settings.broker(broker).keeps_groups {
                     self.remove_all_members(queue as u16, stamp);
@@ -89,10 +90,37 @@ impl Broker {
         cut_off
     }
 
+    /// The messages that this event has published will not outlast a restart.
+    pub(crate) fn make_transient(&mut self, event: EventId) {
+        for state in self.queues.iter_mut() {
+            let accepted = &state.accepted;
+            let newest = (0..accepted.len()).rev().map_while(|index| accepted.get(index));
+            let published = newest.take_while(|fact| fact.stamp.event == event);
+            for number in Vec::from_iter(published.map(|fact| fact.identity as u32)) {
+                state.transient.insert_mut(number);
+            }
+        }
+    }
+
+    /// A message stays transient in a dead-letter queue.
+    fn drop_transient(&mut self, queue: usize) {
+        let present = self.queues[queue].present();
+        let lost = present.filter(|message| self.queue(message.origin.0).is_transient(message.origin.1));
+        for number in Vec::from_iter(lost.map(|message| message.number)) {
+            self.queues[queue].delete(number);
+        }
+    }
+
     /// Returns those of the deliveries that end with their connection.
     fn return_with_connection(&mut self, queue: u16, context: &mut Context, which: impl Fn(&InFlight) -> bool) {
         let ends_leases = self.settings.queue(queue).lease_ends_with_connection;
         let is_bound = |held: &InFlight| (ends_leases || held.lease_ends.is_none()) && which(held);
+        if self.settings.queue(queue).closed_session_uncounted && context.schema(queue).rules.grouped {
+            let ended = self.queue(queue).in_flight().filter(|held| is_bound(held));
+            for message in Vec::from_iter(ended.map(|held| held.message.clone())) {
+                self.uncount_delivery(queue, &message);
+            }
+        }
         self.return_deliveries(queue, context, is_bound);
     }
 }

@@ -61,11 +61,14 @@ impl Queue {
             self.hash_known_into(rule, print);
         }
         // Nothing for empty maps, so that a queue without these settings keeps its fingerprints.
-        let uncounted = self.uncounted.iter().map(|(message, count)| (*message, *count));
+        let uncounted = self.uncounted.iter().map(|(message, own)| (*message, own.count));
         let yielding = self.yielding.keys().map(|message| (*message, 0));
         for (message, count) in uncounted.chain(yielding).filter(|(message, _)| self.has(*message)) {
             print.number(message);
             print.number(count);
+        }
+        for message in self.transient.iter() {
+            print.number(*message);
         }
         self.unlike_copies.iter().for_each(|copy| print.values(&copy.row));
         for (group, owner) in self.group_owners.iter() {

@@ -1,25 +1,31 @@
 //! The delivery limit: which deliveries count towards it, and receipt handles that outlive their lease.
 
 use super::context::Context;
+use super::queue::Uncounted;
 use super::{Broker, Message};
 use crate::model::program::QueueSchema;
 
 impl Broker {
     /// True if the message has had all the deliveries that its queue allows.
     pub(super) fn has_no_attempt_left(&self, schemas: &[QueueSchema], queue: u16, message: &Message) -> bool {
-        let uncounted = self.queue(queue).uncounted.get(&message.number).copied();
+        let uncounted = self.queue(queue).uncounted.get(&message.number).map(|own| own.count);
         let counted = message.deliveries.saturating_sub(uncounted.unwrap_or(0));
         let attempts = schemas[usize::from(queue)].rules.attempts;
         attempts.is_some_and(|attempts| counted >= attempts)
     }
 
-    /// Takes a delivery that ends with `nack` out of the count, if the queue has that setting.
-    pub(super) fn note_nack(&mut self, queue: u16, message: u32) {
+    /// Takes a delivery that ends with `nack` or by its `ack timeout` out of the count, if the queue has that setting.
+    pub(crate) fn note_nack(&mut self, queue: u16, message: &Message) {
         if self.settings.queue(queue).nacks_uncounted {
-            let uncounted = &mut self.queues[usize::from(queue)].uncounted;
-            let count = uncounted.get(&message).map_or(1, |count| count + 1);
-            uncounted.insert_mut(message, count);
+            self.uncount_delivery(queue, message);
         }
+    }
+
+    pub(super) fn uncount_delivery(&mut self, queue: u16, message: &Message) {
+        let uncounted = &mut self.queues[usize::from(queue)].uncounted;
+        let count = uncounted.get(&message.number).map_or(1, |earlier| earlier.count + 1);
+        let last = message.deliveries;
+        uncounted.insert_mut(message.number, Uncounted { count, last });
     }
 
     /// True for the handle of an ended delivery that still deletes its message: there was no later delivery of it.

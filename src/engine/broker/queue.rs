@@ -6,8 +6,16 @@ use super::{Message, Receiver};
 use crate::base::fact::{Change, Fact, Log, Stamp};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Millis, Value};
-use rpds::{RedBlackTreeMap, Vector};
+use rpds::{RedBlackTreeMap, RedBlackTreeSet, Vector};
 use std::rc::Rc;
+
+/// The deliveries of a message that do not count towards `attempts`.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Uncounted {
+    pub count: u32,
+    /// The number of the last one among all deliveries of the message.
+    pub last: u32,
+}
 
 /// A message that a receiver holds.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +62,9 @@ pub struct Queue {
     /// Last stored message of each id, and its time; only with a deduplication rule.
     pub(super) known_ids: RedBlackTreeMap<Value, (u32, Millis)>,
     /// Deliveries of each message that do not count towards `attempts`.
-    pub(super) uncounted: RedBlackTreeMap<u32, u32>,
+    pub(super) uncounted: RedBlackTreeMap<u32, Uncounted>,
+    /// The messages that were published here, and are not persistent.
+    pub(super) transient: RedBlackTreeSet<u32>,
     /// Messages that let the next one pass.
     pub(super) yielding: RedBlackTreeMap<u32, ()>,
     /// The receiver of each message group, if the queue pins groups.
@@ -82,6 +92,7 @@ impl Default for Queue {
             copies: 0,
             known_ids: RedBlackTreeMap::new(),
             uncounted: RedBlackTreeMap::new(),
+            transient: RedBlackTreeSet::new(),
             yielding: RedBlackTreeMap::new(),
             group_owners: RedBlackTreeMap::new(),
             partitions: None,
@@ -161,6 +172,21 @@ impl Queue {
         let delayed = self.delayed.values().map(|(_, message)| message);
         let line = self.ready.iter().chain(logs);
         line.chain(held).chain(delayed).chain(self.in_doubt.values())
+    }
+
+    pub(crate) fn has_transient(&self) -> bool {
+        !self.transient.is_empty()
+    }
+
+    /// True unless this delivery of a message has been taken out of the count.
+    pub(crate) fn has_counted(&self, message: u32, delivery: u32) -> bool {
+        self.uncounted
+            .get(&message)
+            .is_none_or(|uncounted| uncounted.last != delivery)
+    }
+
+    pub(crate) fn is_transient(&self, message: u32) -> bool {
+        self.transient.contains(&message)
     }
 
     /// The message of each delivery so far.

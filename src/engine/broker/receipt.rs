@@ -75,7 +75,7 @@ impl Broker {
             };
         };
         held.message.ready_by = stamp.event;
-        self.note_nack(queue, held.message.number);
+        self.note_nack(queue, &held.message);
         match after {
             _ if dead => self.exhaust(queue, held.message, context),
             Some(after)

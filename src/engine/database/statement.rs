@@ -17,6 +17,7 @@ use super::read::conditions::depends_on_outer_row;
 use super::read::{ExpressionLocks, FinishedStep, LockingSubselect, ReadRecorder, SnapshotReader, StatementScope};
 use super::serializable::RowWrite;
 use super::table::StoredTable;
+use super::transaction::Undo;
 use super::{Database, SessionId};
 use crate::base::value::{Millis, Row, Value};
 use crate::engine::invariant::Asserted;
@@ -47,11 +48,13 @@ pub(super) struct Execution {
     result: Option<Value>,
     /// Changed rows whose foreign keys are not yet checked.
     unchecked: VecDeque<UncheckedRow>,
+    /// It only checks the deferred foreign keys of a transaction, which ends with it.
+    pub(super) is_of_commit: bool,
     /// Work since the last resume.
     pub(super) meter: Meter,
 }
 
-/// Leaves out `meter`, which only counts work.
+/// Leaves out `meter`, which only counts work, and what the statement tells.
 impl Hash for Execution {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Execution {
@@ -64,6 +67,7 @@ impl Hash for Execution {
             progress,
             result,
             unchecked,
+            is_of_commit: _,
             meter: _,
         } = self;
         (
@@ -148,8 +152,40 @@ impl Execution {
             progress: StatementProgress::default(),
             result: None,
             unchecked: VecDeque::new(),
+            is_of_commit: false,
             meter: Meter::default(),
         }
+    }
+
+    /// The check of the deferred foreign keys that must precede a commit, if there is one.
+    pub(super) fn of_commit(database: &Database, schema: &DatabaseSchema, session: SessionId) -> Option<Execution> {
+        let transaction = database.session(session)?.transaction.as_ref()?;
+        if transaction.aborted || !schema.foreign_keys().any(|(_, key)| key.is_deferred) {
+            return None;
+        }
+        let mut unchecked = VecDeque::new();
+        for undo in transaction.undo_log() {
+            // The first change of a row has no pending version before it.
+            if let &Undo::Change {
+                table,
+                identity,
+                before: None,
+                ..
+            } = undo
+            {
+                let before = database.table(table)?.heap.get(&identity).cloned();
+                unchecked.push_back(UncheckedRow {
+                    table,
+                    identity,
+                    before,
+                });
+            }
+        }
+        Some(Execution {
+            unchecked,
+            is_of_commit: true,
+            ..Execution::default()
+        })
     }
 
     /// Runs until the statement ends, fails or has to wait.
@@ -179,11 +215,12 @@ impl Execution {
         if self.result.is_none() {
             self.result = Some(self.run_steps(database, schema, session, statement, &scope)?);
         }
+        let at_commit = self.is_of_commit;
         while let Some(changed) = self.unchecked.front().cloned() {
             // As in PostgreSQL each check is a query of its own, which sees the changes of the statement.
             self.snapshot = database.snapshot(session);
             self.execute(database, schema, session, &scope, |executor| {
-                executor.check_foreign_keys(&changed)
+                executor.check_foreign_keys(&changed, at_commit)
             })?;
             self.unchecked.pop_front();
         }

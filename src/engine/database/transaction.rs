@@ -244,6 +244,12 @@ impl Database {
         }
     }
 
+    /// True between `begin` and the end of its transaction.
+    pub(super) fn is_in_block(&self, session: SessionId) -> bool {
+        let transaction = self.session(session).and_then(|found| found.transaction.as_ref());
+        transaction.is_some_and(|transaction| transaction.explicit)
+    }
+
     /// `commit`. Rolls back if the transaction is aborted, or must get a serialization failure.
     pub(super) fn commit_if_serializable(&mut self, session: SessionId, stamp: Stamp) -> Effects {
         if self.is_aborted(session) {

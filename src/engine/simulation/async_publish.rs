@@ -157,6 +157,7 @@ impl Kernel<'_> {
             }
             None => self.execute_sent(&publish, &mut events),
         };
+        self.note_persistence(instance, publish.broker);
         let lost = self.strikes_visit(step, FaultKind::LoseReply);
         let event = match (&answer, lost) {
             (_, Some(fault)) => {

@@ -99,7 +99,8 @@ impl Kernel<'_> {
 
     pub(super) fn ack_timeout(&mut self, queue: u16, delivery: u32) {
         let held = self.world.broker.queue(queue).held(delivery);
-        if let Some(receiver) = held.map(|held| held.receiver) {
+        if let Some((receiver, message)) = held.map(|held| (held.receiver, held.message.clone())) {
+            self.world.broker.note_nack(queue, &message);
             self.close_connection(receiver, queue, DisconnectReason::NoAck);
         }
     }

@@ -187,12 +187,16 @@ impl Kernel<'_> {
     }
 
     /// Empties a prefetch buffer whose messages have returned in an outage. A message on its way to an idle receiver still arrives,
-    /// and is handled as a copy.
+    /// and is handled as a copy. But one that is not persistent may have had no time to leave its broker.
     fn drop_returned(&mut self, id: TaskId, broker: u16) {
         let has_returned = |queue: u16| self.program.is_bound_to_connection(queue) && !self.listens(queue);
         let has_messages = self.world.tasks.get(&id).is_some_and(|task| task.messages() > 0);
         let may_be_stalled = self.program.settings.other_rule == Some(OtherRule::CountsOpenMessages);
-        if (has_messages || may_be_stalled) && self.received_from(id, broker).is_some_and(has_returned) {
+        let is_dropped = |queue: u16| has_messages || may_be_stalled || self.world.broker.queue(queue).has_transient();
+        if self
+            .received_from(id, broker)
+            .is_some_and(|queue| has_returned(queue) && is_dropped(queue))
+        {
             self.drop_fetched(id);
         }
     }

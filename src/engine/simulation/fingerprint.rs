@@ -328,6 +328,9 @@ impl World {
         if let Some(since) = task.entries_since {
             print.instant(since);
         }
+        if task.failed_attempts > 0 {
+            print.number(task.failed_attempts);
+        }
         print.count(task.fetched.len());
         for (message, _) in task.fetched.iter() {
             hash_delivery_into(print, message);

@@ -22,6 +22,7 @@ mod outside_call;
 mod parties;
 mod send;
 mod transaction;
+mod unsafe_publish;
 
 type StepAnswer = Result<Value, Failure>;
 

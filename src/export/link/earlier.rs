@@ -28,16 +28,34 @@ pub(super) fn text(preset: &Preset, linked: &str) -> Option<String> {
     patched(preset.text, &difference).filter(|text| hash(text) == released)
 }
 
-/// Adds to an earlier text the `retries off` that the preset now states: that was the default of each product when it was released.
-pub(super) fn with_stated_retries(preset: &Preset, earlier: String) -> String {
-    let lines = Vec::from_iter(preset.text.split_inclusive('\n'));
+/// The ends of lines in which a preset states what `like` once meant by itself.
+const EARLIER_DEFAULTS: [&str; 5] = [
+    " retries off\n",
+    " confirms on persistence on\n",
+    " confirms on\n",
+    " nacks counted\n",
+    " ack timeout 30min\n",
+];
+
+/// Adds to an earlier text the defaults of its time that the preset now states, so that it keeps its verdict.
+pub(super) fn with_earlier_defaults(preset: &Preset, mut earlier: String) -> String {
     let has_product = earlier
         .lines()
         .any(|line| line.starts_with("broker ") && line.contains(" like "));
-    match lines.windows(2).find(|pair| pair[1].ends_with(" retries off\n")) {
-        Some(pair) if has_product && !earlier.contains(pair[1]) => earlier.replacen(pair[0], &pair.concat(), 1),
-        _ => earlier,
+    let lines = Vec::from_iter(preset.text.split_inclusive('\n'));
+    for [above, line] in lines.array_windows() {
+        let Some(start) = EARLIER_DEFAULTS.iter().find_map(|end| line.strip_suffix(end)) else {
+            continue;
+        };
+        if has_product && !earlier.contains(&format!("{above}{line}")) {
+            let old = match start.starts_with("  client ") {
+                true => above.to_string(),
+                false => format!("{above}{start}\n"),
+            };
+            earlier = earlier.replacen(&old, &format!("{above}{line}"), 1);
+        }
     }
+    earlier
 }
 
 /// Returns the earlier text of a preset from which `shown` differs only in its faults.
@@ -45,7 +63,7 @@ pub(in crate::export) fn original_of(preset: &Preset, shown: &str) -> Option<Str
     let hashes = DIFFERENCES
         .lines()
         .filter_map(|line| line.strip_prefix(preset.id)?.strip_prefix(' ')?.split(' ').next());
-    let mut texts = hashes.filter_map(|linked| Some(with_stated_retries(preset, text(preset, linked)?)));
+    let mut texts = hashes.filter_map(|linked| Some(with_earlier_defaults(preset, text(preset, linked)?)));
     texts.find(|earlier| split(earlier).others == split(shown).others)
 }
 

@@ -277,7 +277,7 @@ impl<'a> LinkedPreset<'a> {
     }
 
     fn with(&self, text: String, view: SharedView) -> Decoded<SharedScenario> {
-        let text = earlier::with_stated_retries(self.preset, text);
+        let text = earlier::with_earlier_defaults(self.preset, text);
         Decoded {
             content: SharedScenario { text, view },
             changed: self.changed.then_some(self.preset.id).into_iter().collect(),

@@ -18,7 +18,7 @@
 //! one text there. The faults of the open design apply to all designs, so the others have no fault lines of their own.
 
 use super::checksum::hash;
-use super::earlier::with_stated_retries;
+use super::earlier::with_earlier_defaults;
 use super::v1::{self, Faults, LinkedPreset};
 use super::{Decoded, LinkError, PlayHead, SharedComparison, TEXT_LIMIT};
 use crate::catalog::scenarios::Preset;
@@ -208,7 +208,7 @@ impl Designs {
         }
         if design.contains('.') {
             let linked = self.preset(design, '.', presets)?;
-            return Ok(with_stated_retries(linked.preset, linked.text));
+            return Ok(with_earlier_defaults(linked.preset, linked.text));
         }
         Err(LinkError::BadDesign(design.to_owned()))
     }
@@ -247,5 +247,5 @@ fn with_faults(linked: &LinkedPreset, parts: &[&str]) -> Result<String, LinkErro
             return Err(LinkError::UnknownPart((*part).to_owned()));
         }
     }
-    Ok(with_stated_retries(linked.preset, faults.joined(&preset)))
+    Ok(with_earlier_defaults(linked.preset, faults.joined(&preset)))
 }

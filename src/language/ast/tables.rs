@@ -4,7 +4,7 @@ use super::sql::InsertSyntax;
 use super::{Expression, Ident, Qualified, SequenceOptions, TypeDetail};
 use crate::base::value::Name;
 use crate::language::diagnostics::Span;
-use crate::model::expression::SqlType;
+use crate::model::expression::{Collation, SqlType};
 use crate::model::sql::ReferentialAction;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -19,7 +19,11 @@ pub struct DatabaseSyntax {
     pub enums: Vec<EnumSyntax>,
     pub initial: Vec<InsertSyntax>,
     pub sequences: Sequences,
+    pub collation: Option<Collation>,
 }
+
+/// Stands for the condition of a `check` that cannot be read and that matters. It is an error, unless a later statement drops the check.
+pub const UNREADABLE_CHECK: &str = "crashpoint_unreadable_check";
 
 /// By their name in lower case.
 pub type Sequences = BTreeMap<String, Numbering>;
@@ -110,6 +114,7 @@ pub struct ForeignKeySyntax {
     pub parent_columns: Vec<Ident>,
     pub on_delete: ReferentialAction,
     pub on_update: ReferentialAction,
+    pub is_deferred: bool,
 }
 
 impl ForeignKeySyntax {

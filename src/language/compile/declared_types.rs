@@ -3,9 +3,11 @@
 use super::types::Type;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{File, TableSyntax, TypeDetail};
-use crate::model::expression::{Expr, Function, StoredForm};
+use crate::model::expression::{Collation, Expr, FloatStep, Function, StoredForm};
 use crate::model::program::Relation;
 use crate::model::sql::EnumType;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 #[derive(Default)]
@@ -15,6 +17,10 @@ pub struct DeclaredTypes {
     enums: Vec<Rc<EnumType>>,
     /// Where each uuid has only one spelling, it is a text like any other.
     pub respells_uuids: bool,
+    /// By the number of the database.
+    collations: Vec<Option<Collation>>,
+    /// The databases that have been asked for a collation which their line does not state.
+    pub open_collations: RefCell<BTreeSet<u16>>,
 }
 
 struct DeclaredColumn {
@@ -60,19 +66,27 @@ impl DeclaredTypes {
             columns,
             enums: enums.map(Rc::new).collect(),
             respells_uuids: file.respells_uuids,
+            collations: file.databases.iter().map(|database| database.collation).collect(),
+            open_collations: RefCell::default(),
         }
+    }
+
+    /// Unless the text states it, a run compares bytes, and a trial has the other order.
+    pub fn collation(&self, database: u16) -> Collation {
+        let stated = self.collations.get(usize::from(database)).copied().flatten();
+        if stated.is_none() {
+            self.open_collations.borrow_mut().insert(database);
+        }
+        stated.unwrap_or(Collation::Bytes)
     }
 
     /// Gives the columns of a relation their exact types.
     pub fn refine(&self, relation: Relation, shape: &mut [(Name, Type)]) {
         for column in self.columns.iter().filter(|column| column.relation == relation) {
-            shape[column.position].1 = match column.detail {
-                TypeDetail::Json { .. } => Type::Json,
-                TypeDetail::CaseFree => Type::CaseFree,
-                TypeDetail::Array(items) => Type::Array(items),
-                TypeDetail::Uuid if self.respells_uuids => Type::Uuid,
-                _ => continue,
-            };
+            let is_uuid = column.detail == TypeDetail::Uuid && self.respells_uuids;
+            if let Some(exact) = Type::of_detail(column.detail).or(is_uuid.then_some(Type::Uuid)) {
+                shape[column.position].1 = exact;
+            }
         }
     }
 
@@ -80,6 +94,7 @@ impl DeclaredTypes {
     pub fn stored_form(&self, detail: TypeDetail) -> Option<StoredForm> {
         match detail {
             TypeDetail::Decimal { digits, places } => Some(StoredForm::Decimal { digits, places }),
+            TypeDetail::Float(width) => Some(StoredForm::Float(width)),
             TypeDetail::Json { is_binary: true } => Some(StoredForm::Jsonb),
             TypeDetail::Uuid if self.respells_uuids => Some(StoredForm::Uuid),
             _ => None,
@@ -93,6 +108,7 @@ impl DeclaredTypes {
                 let [digits, places] = [digits, places].map(|count| Expr::Literal(Value::Int(count)));
                 Function::Fitted.call(vec![value.clone(), digits, places])
             }
+            StoredForm::Float(width) => Function::Float(FloatStep::To(width)).call(vec![value.clone()]),
             StoredForm::Jsonb => Function::StoredJson.call(vec![value.clone()]),
             StoredForm::Uuid => Function::NormalUuid.call(vec![value.clone()]),
         })

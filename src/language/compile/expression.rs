@@ -1,19 +1,20 @@
 //! Compiler for expressions: resolves names by context, and checks types where they are known.
 
 mod arrays;
-pub mod enums;
+mod enums;
 pub mod equality;
 mod extent;
 mod functions;
 mod further;
 pub mod json;
 mod names;
+mod numbers;
 mod operands;
+mod order;
 mod sql_only;
 
 pub use further::is_further_function;
 pub(crate) use further::is_uuid_function;
-pub use operands::in_order_of;
 
 use super::symbols::Symbols;
 use super::types::{self, RowShape, Type};
@@ -21,7 +22,7 @@ use super::variables::Variables;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, ExpressionKind, Ident, SelectSyntax};
 use crate::language::diagnostics::{Diagnostic, Problem, Span};
-use crate::model::expression::{Aggregate, Expr, SqlType};
+use crate::model::expression::{Aggregate, Expr, Function, SqlType};
 use crate::model::program::Relation;
 use crate::model::sql::{self, Window};
 use std::cell::Cell;
@@ -57,7 +58,7 @@ pub struct Typed {
 impl Typed {
     /// Converts a whole number that stands beside decimal ones.
     pub fn widen(&mut self, common: &Type) {
-        if *common == Type::Numeric && self.kind.is_whole() {
+        if *common.general() == Type::Numeric && self.kind.is_whole() {
             *self = typed(Expr::Cast(Box::new(self.expr.clone()), SqlType::Numeric), Type::Numeric);
         }
     }
@@ -238,6 +239,11 @@ impl<'a> Compiler<'a> {
             ExpressionKind::Scalar(select) => self.scalar(select, span),
             ExpressionKind::Cast(operand, kind) => self.cast(operand, *kind, span),
             ExpressionKind::DetailedCast(operand, kind, detail) => self.detailed_cast(operand, *kind, *detail, span),
+            ExpressionKind::CutText(operand, length) => {
+                let [from, length] = [1, *length].map(|count| Expr::Literal(Value::Int(count)));
+                let text = self.cast(operand, SqlType::Text, span).expr;
+                typed(Function::Substring.call(vec![text, from, length]), Type::Text)
+            }
             ExpressionKind::ArrayCast(operand, items) => self.array_cast(operand, *items, span),
             ExpressionKind::EnumCast(operand, name) => self.enum_cast(operand, name, expression),
             ExpressionKind::Call(name, arguments) => self.call(name, arguments, span),

@@ -20,7 +20,7 @@ pub fn result(operator: Operator, left: &Type, right: &Type) -> Option<Type> {
         And | Or => Some(Type::Bool),
         Equal | NotEqual | Less | LessOrEqual | Greater | GreaterOrEqual => comparison(left, right),
         Concatenate => concatenation(left, right),
-        Add | Subtract | Multiply | Divide | Modulo => arithmetic(operator, left, right),
+        Add | Subtract | Multiply | Divide | Modulo => arithmetic(operator, left.general(), right.general()),
     }
 }
 
@@ -85,7 +85,7 @@ fn arithmetic(operator: Operator, left: &Type, right: &Type) -> Option<Type> {
 
 /// True if PostgreSQL has this cast.
 pub fn can_cast(from: &Type, to: SqlType) -> bool {
-    match (from, to) {
+    match (from.general(), to) {
         _ if from.is_text() || !from.is_known() => true,
         (Type::Row(_) | Type::List(_) | Type::Receipt | Type::Handle, _) => false,
         (_, SqlType::Text) => true,
@@ -98,7 +98,7 @@ pub fn can_cast(from: &Type, to: SqlType) -> bool {
 /// Converts a quoted literal to the type that its context requires. `None` if it has no such value.
 pub fn read_literal(text: &str, wanted: &Type) -> Option<Value> {
     let text = text.trim();
-    match wanted {
+    match wanted.general() {
         Type::Int | Type::BigInt => text.parse().ok().map(Value::Int),
         Type::Bool => match text.to_ascii_lowercase().as_str() {
             "true" | "t" | "yes" | "on" | "1" => Some(Value::Bool(true)),

@@ -1,6 +1,6 @@
 //! Compiler for promises.
 
-use super::expression::{Compiler, Names, PromiseShapes, enums, equality, shape_of};
+use super::expression::{Compiler, Names, PromiseShapes, equality, shape_of};
 use super::operators;
 use super::symbols::{Symbols, unknown};
 use super::types::{RowShape, Type};
@@ -87,7 +87,7 @@ impl PromiseCompiler<'_> {
             ast::PromiseKindSyntax::InOrder { set, of, per } => {
                 let (set, shape) = self.set(set, None)?;
                 let of = self.own(&shape, set.relation, None).any(of);
-                let of = enums::position(of.expr, of.kind.enum_order());
+                let of = self.own(&shape, set.relation, None).order_of(&of.kind).key(of.expr);
                 let per = per
                     .as_ref()
                     .map(|per| self.own(&shape, set.relation, None).any(per).expr);

@@ -3,7 +3,7 @@
 use super::symbols::{Symbols, number, unknown};
 use crate::base::value::Millis;
 use crate::language::ast::{BrokerSyntax, File, QueueSyntax, ServiceSyntax, SettingSyntax};
-use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
+use crate::language::diagnostics::{Diagnostic, Mistake, NameKind, Problem};
 use crate::model::program::product::{Clause, DocumentedRule, Product, ProductDefault};
 use crate::model::program::settings::table::{Setting, SettingScope, SettingValue};
 use crate::model::program::settings::{BrokerSettings, ClientSettings, Holder, QueueSettings, Settings, UsedDefault};
@@ -123,6 +123,13 @@ impl Resolver<'_> {
         let (broker, rules) = (self.symbols.queues[index].broker, self.symbols.queues[index].rules);
         // The product's settings are about stored messages.
         let product = self.product(broker).filter(|_| !rules.at_most_once);
+        let of_share_group = [Clause::Attempts, Clause::Lease]
+            .into_iter()
+            .find(|clause| states(written, *clause));
+        if let Some(clause) = of_share_group.filter(|_| product.is_some_and(|product| product.share_groups)) {
+            let problem = Problem::Mistake(Mistake::OfShareGroup(clause.text()));
+            self.diagnostics.push(Diagnostic::new(written.name.span, problem));
+        }
         let mut own = product.map_or_else(QueueSettings::default, |product| QueueSettings {
             needs_key: product.unsupported(Clause::PublishWithoutKey).is_some()
                 || rules.grouped && product.caveat(Clause::PublishWithoutKey).is_some(),

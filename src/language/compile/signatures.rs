@@ -199,6 +199,8 @@ static SQL_FUNCTIONS: &[Signature] = &[
     ),
     signature("like", Function::Like, &[Kind::Text, Kind::Text], Kind::Bool),
     signature("ilike", Function::ILike, &[Kind::Text, Kind::Text], Kind::Bool),
+    signature("~", Function::Matches, &[Kind::Text, Kind::Text], Kind::Bool),
+    signature("~*", Function::IMatches, &[Kind::Text, Kind::Text], Kind::Bool),
     signature("::text[]", Function::ToArray, &[Kind::Any], Kind::Text),
     signature("::bit", Function::Bits, &[Kind::Text, Kind::Int], Kind::BigInt),
     many("array", Function::Array, &[Kind::Any], Kind::Text),

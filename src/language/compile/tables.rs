@@ -6,7 +6,9 @@ use super::expression::{Compiler, InSql, Names, RowScope, ScopeSource};
 use super::sql;
 use super::symbols::{Symbols, check_twice, number, unknown};
 use crate::base::value::Name;
-use crate::language::ast::{self, CheckRule, EnumSyntax, Expression, File, Ident, Identity};
+use crate::language::ast::{
+    self, CheckRule, EnumSyntax, Expression, ExpressionKind, File, Ident, Identity, UNREADABLE_CHECK,
+};
 use crate::language::diagnostics::{Diagnostic, Mistake, NameKind, Problem};
 use crate::model::expression::Expr;
 use crate::model::program::value_flow::{Holder, line_ordering_by};
@@ -139,6 +141,10 @@ fn row_condition(
     let mut compiler = Compiler::new(symbols, Names::Constant, diagnostics);
     compiler.refuses_selects = Some(Problem::SelectHere);
     compiler.sql = Some(InSql {
+        database: match relation {
+            Relation::Table { database, .. } => database,
+            _ => 0,
+        },
         levels: vec![Rc::new(rows)],
         ..InSql::default()
     });
@@ -201,6 +207,11 @@ fn table(
         add_unique(unique, relation, &mut schema, symbols, diagnostics);
     }
     for check in &table.checks {
+        if matches!(&*check.condition.node, ExpressionKind::Name(path) if path[0].is(UNREADABLE_CHECK)) {
+            let problem = Problem::Mistake(Mistake::UnreadableCheck);
+            diagnostics.push(Diagnostic::new(check.condition.span, problem));
+            continue;
+        }
         let condition = row_condition(&check.condition, relation, &schema, symbols, diagnostics);
         let violation = violation(&check.rule, &schema.name);
         schema.checks.push(Check { violation, condition });

@@ -1,7 +1,7 @@
 //! Static types of expressions.
 
 use crate::base::value::{Name, Value};
-use crate::model::expression::{Function, SqlType};
+use crate::model::expression::{Collation, FloatWidth, Function, SqlType, TypeDetail};
 use crate::model::sql::EnumType;
 use std::rc::Rc;
 
@@ -18,6 +18,8 @@ pub enum Type {
     Int,
     /// It fits wherever an `Int` does.
     BigInt,
+    /// Likewise.
+    SmallInt,
     Text,
     Bool,
     Time,
@@ -29,6 +31,10 @@ pub enum Type {
     List(Rc<Type>),
     /// A decimal number of SQL.
     Numeric,
+    /// It fits wherever a `Numeric` does.
+    Float(FloatWidth),
+    /// A text with an order of its own.
+    Collated(Collation),
     /// A text that is one of the labels of this type.
     Enum(Rc<EnumType>),
     /// A text that a cast or a function gives the order of this type. Unlike `Enum`, it may be compared with any text.
@@ -53,12 +59,25 @@ impl Type {
         Type::List(Rc::new(items))
     }
 
+    /// `None` if the detail changes no operator.
+    pub fn of_detail(detail: TypeDetail) -> Option<Type> {
+        Some(match detail {
+            TypeDetail::Json { .. } => Type::Json,
+            TypeDetail::CaseFree => Type::CaseFree,
+            TypeDetail::SmallInt => Type::SmallInt,
+            TypeDetail::Float(width) => Type::Float(width),
+            TypeDetail::Collated(collation) => Type::Collated(collation),
+            TypeDetail::Array(items) => Type::Array(items),
+            TypeDetail::Plain | TypeDetail::Uuid | TypeDetail::Decimal { .. } => return None,
+        })
+    }
+
     /// Name in diagnostics: PostgreSQL's, if it has the type.
     pub fn name(&self) -> &'static str {
         match self {
             Type::Nothing => "null",
             Type::Any => "unknown",
-            Type::Int | Type::BigInt => "int",
+            Type::Int | Type::BigInt | Type::SmallInt => "int",
             Type::Text
             | Type::Enum(_)
             | Type::Label(_)
@@ -66,6 +85,7 @@ impl Type {
             | Type::UntypedText
             | Type::Uuid
             | Type::CaseFree
+            | Type::Collated(_)
             | Type::Array(_) => "text",
             Type::Bool => "boolean",
             Type::Time => "timestamptz",
@@ -74,7 +94,16 @@ impl Type {
             Type::Handle => "publish handle",
             Type::Row(_) => "row",
             Type::List(_) => "list",
-            Type::Numeric => "numeric",
+            Type::Numeric | Type::Float(_) => "numeric",
+        }
+    }
+
+    /// The type whose operators and casts it has.
+    pub fn general(&self) -> &Type {
+        match self {
+            Type::SmallInt => &Type::Int,
+            Type::Float(_) => &Type::Numeric,
+            other => other,
         }
     }
 
@@ -98,7 +127,7 @@ impl Type {
 
     /// The type of a value, of the items of a list, or of the first field of its rows, as an array has it. Text if it is not known.
     pub fn as_item(&self) -> SqlType {
-        match self.first_value() {
+        match self.first_value().general() {
             Type::Int | Type::BigInt => SqlType::BigInt,
             Type::Numeric => SqlType::Numeric,
             Type::Bool => SqlType::Boolean,
@@ -109,17 +138,18 @@ impl Type {
     }
 
     pub fn is_number(&self) -> bool {
-        self.is_whole() || *self == Type::Numeric
+        self.is_whole() || *self.general() == Type::Numeric
     }
 
     pub fn is_whole(&self) -> bool {
-        matches!(self, Type::Int | Type::BigInt)
+        matches!(self.general(), Type::Int | Type::BigInt)
     }
 
     /// The type to which SQL converts both: as [`Type::join`], but a whole number beside a decimal one becomes decimal.
     pub fn common(&self, other: &Type) -> Type {
         match self.is_number() && other.is_number() && !self.fits(other) {
-            true => Type::Numeric,
+            true if self.is_whole() => other.clone(),
+            true => self.clone(),
             false => self.join(other),
         }
     }
@@ -176,7 +206,11 @@ impl Type {
             (Type::List(a), Type::List(b)) => Type::list(a.join(b)),
             (Type::Row(a), Type::Row(b)) => join_shapes(a, b),
             (a, b) if a == b => a.clone(),
+            (Type::SmallInt, Type::Int) | (Type::Int, Type::SmallInt) => Type::Int,
             (a, b) if a.is_whole() && b.is_whole() => Type::BigInt,
+            (Type::Float(_), Type::Float(_)) => Type::Float(FloatWidth::Double),
+            (float @ Type::Float(_), Type::Numeric) | (Type::Numeric, float @ Type::Float(_)) => float.clone(),
+            (own @ Type::Collated(_), Type::UntypedText) | (Type::UntypedText, own @ Type::Collated(_)) => own.clone(),
             (Type::CaseFree, Type::UntypedText) | (Type::UntypedText, Type::CaseFree) => Type::CaseFree,
             (Type::Json, Type::UntypedText) | (Type::UntypedText, Type::Json) => Type::Json,
             (array @ Type::Array(_), Type::Array(_) | Type::UntypedText)
@@ -192,7 +226,7 @@ impl Type {
     /// The type with which a value arrives in a message. A receiver cannot tell a text from JSON.
     pub fn in_message(&self) -> &Type {
         match self {
-            Type::Text | Type::Uuid | Type::CaseFree => &Type::UntypedText,
+            Type::Text | Type::Uuid | Type::CaseFree | Type::Collated(_) => &Type::UntypedText,
             other => other,
         }
     }

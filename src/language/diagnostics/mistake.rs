@@ -110,6 +110,8 @@ pub enum Mistake {
         found: String,
         wanted: String,
     },
+    /// A setting of a share group, on a topic of Kafka.
+    OfShareGroup(&'static str),
     /// An `on` block that is meant to do nothing.
     IgnoredError(String),
     Retry(String),
@@ -134,6 +136,10 @@ pub enum Mistake {
         column: String,
         line: u32,
     },
+    /// The clock is compared with a Unix time.
+    CalendarTime,
+    /// A `check` that cannot be read, on a column that a step writes.
+    UnreadableCheck,
     /// `order by 3` in a select with two items.
     NoItemAt {
         clause: &'static str,
@@ -149,6 +155,8 @@ impl Mistake {
             NoItemAt { clause, position } => texts::mistake_no_item_at(language, clause, position),
             SessionSetting(setting) => texts::mistake_session_setting(language, setting),
             OtherAlter => texts::mistake_other_alter(language).to_owned(),
+            CalendarTime => texts::mistake_calendar_time(language).to_owned(),
+            UnreadableCheck => texts::mistake_unreadable_check(language).to_owned(),
             RowsInScript(verb) => texts::mistake_rows_in_script(language, verb),
             ConflictWithDroppedKey => texts::mistake_conflict_with_dropped_key(language).to_owned(),
             GeneratedAlways(column) => texts::mistake_generated_always(language, column),
@@ -204,6 +212,7 @@ impl Mistake {
             ForeignTable { database, table } => texts::mistake_foreign_table(language, database, table),
             OtherDatabase(found) => texts::mistake_other_database(language, found),
             OtherBroker { found, wanted } => super::other_brokers::advice(found, wanted, language),
+            OfShareGroup(word) => super::other_brokers::share_group_advice(word, language),
             IgnoredError(found) => texts::mistake_ignored_error(language, found),
             Retry(found) => texts::mistake_retry(language, found),
         }

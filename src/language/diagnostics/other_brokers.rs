@@ -20,8 +20,19 @@ pub(crate) struct OtherBroker {
 /// Words that may stand before the name of a product.
 pub(crate) const BROKER_MAKERS: [&str; 5] = ["amazon", "apache", "aws", "azure", "google"];
 
+// Source: apache/kafka 4.4.0, `GroupConfig`, `SharePartition` and `KafkaShareConsumer`.
+const SHARE_GROUP: OtherBroker = OtherBroker {
+    name: "share-group",
+    phrases: "like kafka share groups; like kafka share group; like kafka share; like kafka queues; like share groups; like share group",
+    rules: "queue NAME lease 30s attempts 5 drop expires 7d order any",
+    consumers: "share-group",
+    exception: "share-group",
+    catch: Some("on error ack m"),
+};
+
 /// The first one that fits is taken.
-pub(crate) static OTHER_BROKERS: [OtherBroker; 20] = [
+pub(crate) static OTHER_BROKERS: [OtherBroker; 21] = [
+    SHARE_GROUP,
     // Source: googleapis/java-pubsub, `MessageDispatcher`; cloud.google.com/pubsub/docs/subscriber.
     OtherBroker {
         name: "pubsub",
@@ -236,14 +247,27 @@ pub(crate) fn other_broker_named(name: &str, acknowledges: bool) -> Option<&'sta
 /// The advice for the words `like …`.
 pub(super) fn advice(found: &str, rules: &str, language: Language) -> String {
     let plain_advice = || texts::mistake_other_broker(language, &found, &rules);
-    let Some(broker) = find(found) else {
-        return plain_advice();
-    };
-    let advice = broker.catch.map_or_else(plain_advice, |catch| {
-        texts::mistake_other_broker_catching(language, &catch, &found, &rules)
-    });
-    let differs = texts::other_broker_differs(language, broker.name);
-    let consumers = texts::other_broker_consumers(language, broker.consumers);
-    let exception = texts::other_broker_exception(language, broker.exception);
-    format!("{advice} {differs} {consumers} {exception}")
+    match find(found) {
+        Some(broker) => broker.advice(plain_advice(), language),
+        None => plain_advice(),
+    }
+}
+
+/// The advice for a setting that Kafka has only in a share group.
+pub(super) fn share_group_advice(word: &str, language: Language) -> String {
+    SHARE_GROUP.advice(
+        texts::mistake_share_group(language, &SHARE_GROUP.rules, &word),
+        language,
+    )
+}
+
+impl OtherBroker {
+    fn advice(&self, first: String, language: Language) -> String {
+        let mut sentences = vec![first];
+        sentences.extend(self.catch.map(|catch| texts::other_broker_catch(language, &catch)));
+        sentences.push(texts::other_broker_differs(language, self.name).into());
+        sentences.push(texts::other_broker_consumers(language, self.consumers).into());
+        sentences.push(texts::other_broker_exception(language, self.exception).into());
+        sentences.join(" ")
+    }
 }

@@ -42,6 +42,9 @@ impl Parser {
     /// After `database`.
     pub(super) fn database(&mut self, cursor: &mut Cursor<'_>, line: &SourceLine<'_>) -> Parsed<DatabaseSyntax> {
         let name = cursor.name()?;
+        let before = cursor.set_sql(true);
+        let collation = super::expression::collation(cursor)?;
+        cursor.set_sql(before);
         cursor.finish()?;
         let statements = self.declarations(&line.children, sql::script_line);
         let (database, errors) = Schema::of_script(name, statements.into_iter().flatten().collect());
@@ -53,7 +56,7 @@ impl Parser {
                 self.diagnostics.push(error);
             }
         }
-        Ok(database)
+        Ok(DatabaseSyntax { collation, ..database })
     }
 
     /// Behind `broker`.

@@ -7,17 +7,18 @@ mod types;
 
 pub use order::order_keys;
 pub use primary::text_or_variable;
-pub use types::type_name;
+pub use types::{collation, type_name};
 
 use super::{at_select, sub_select};
 use crate::base::value::Value;
 use crate::language::ast::{Expression, ExpressionKind, Ident, TypeDetail};
 use crate::language::cursor::{Cursor, Parsed};
-use crate::language::diagnostics::Span;
+use crate::language::diagnostics::{Diagnostic, Mistake, Problem, Span};
 use crate::language::lexer::TokenKind;
-use crate::model::expression::{Function, Operator};
+use crate::model::expression::{Function, Operator, SqlType};
 use primary::primary;
 use std::rc::Rc;
+use types::TypeLimit;
 
 /// A whole expression.
 pub fn expression(cursor: &mut Cursor<'_>) -> Parsed<Expression> {
@@ -240,6 +241,10 @@ fn cast(cursor: &mut Cursor<'_>) -> Parsed<Expression> {
     loop {
         if cursor.symbol("::") {
             operand = cast_to_type(cursor, operand)?;
+        } else if let Some(collation) = collation(cursor)? {
+            let (start, levels) = (operand.span, operand.levels + 1);
+            let collated = ExpressionKind::DetailedCast(operand, SqlType::Text, TypeDetail::Collated(collation));
+            operand = node(cursor, start, levels, collated)?;
         } else if cursor.sql_eat("at time zone") {
             // Every session has the time zone UTC, and virtual time no calendar: the instant stays the same.
             primary(cursor)?;
@@ -261,10 +266,24 @@ fn cast_to_type(cursor: &mut Cursor<'_>, operand: Expression) -> Parsed<Expressi
         return node(cursor, start, levels, cast);
     }
     let before = cursor.set_sql(true);
+    let is_padded = (cursor.at_word("char") || cursor.at_word("character"))
+        && !cursor.peek_second().is_some_and(|next| next.is_word("varying"));
+    let place = cursor.span();
     let kind = type_name(cursor)?;
     cursor.set_sql(before);
     let (start, levels) = (operand.span, operand.levels + 1);
+    let length = match kind.limit {
+        Some(TypeLimit::Characters(length)) => Some(length),
+        _ => is_padded.then_some(1),
+    };
     let cast = match kind.detail {
+        _ if let Some(length @ 2..) = length.filter(|_| is_padded) => {
+            let (found, wanted) = (format!("::char({length})"), format!("::varchar({length})"));
+            let problem = Problem::Mistake(Mistake::Nearest { found, wanted });
+            return Err(Box::new(Diagnostic::new(place, problem)));
+        }
+        // Unlike a column, a cast cuts a text that is too long.
+        TypeDetail::Plain if let Some(length) = length => ExpressionKind::CutText(operand, length),
         TypeDetail::Plain if let Some(name) = kind.enum_type => ExpressionKind::EnumCast(operand, name),
         TypeDetail::Plain => ExpressionKind::Cast(operand, kind.kind),
         TypeDetail::Array(items) => ExpressionKind::ArrayCast(operand, items),

@@ -6,6 +6,8 @@ use crate::language::ast::{ClientSyntax, SettingSyntax};
 use crate::language::cursor::{Cursor, Parsed};
 use crate::model::program::settings::table::{Form, OFF, SETTINGS, Setting, SettingValue};
 
+const RETRIES_MAX: i64 = 100;
+
 /// Reads a setting of a queue, if one comes next.
 pub(super) fn of_queue(cursor: &mut Cursor<'_>, earlier: &[SettingSyntax]) -> Parsed<Option<SettingSyntax>> {
     setting(cursor, false, earlier)
@@ -47,8 +49,12 @@ fn setting(cursor: &mut Cursor<'_>, of_client: bool, earlier: &[SettingSyntax]) 
             cursor.require(other)?;
             value.is_other = true;
         }
-        Form::TimeOrOff if cursor.eat(OFF) => {}
-        Form::Time | Form::TimeOrOff => value.time = Some(cursor.span_of_time()?),
+        Form::TimeOrOff | Form::TimeCountOrOff if cursor.eat(OFF) => {}
+        Form::TimeCountOrOff if cursor.peek_second().is_some_and(|word| word.is_word("times")) => {
+            value.count = Some(cursor.count(1, RETRIES_MAX)?);
+            cursor.require("times")?;
+        }
+        Form::Time | Form::TimeOrOff | Form::TimeCountOrOff => value.time = Some(cursor.span_of_time()?),
         Form::Destination if cursor.eat("to") => queue = Some(qualified(cursor)?),
         Form::Destination => cursor.require("dropped")?,
     }

@@ -61,10 +61,15 @@ pub(super) fn check_around(tokens: &[Token<'_>], position: usize) -> Option<Rang
     (position <= end).then_some(start..end + 1)
 }
 
-/// A check that always holds. It keeps its place, so that a later statement can drop it.
-pub(super) fn true_check<'t>(check: &[Token<'t>]) -> Vec<Token<'t>> {
+/// A check with one word as its condition. It keeps its place, so that a later statement can drop it.
+pub(super) fn check_of<'t>(condition: &'static str, check: &[Token<'t>]) -> Vec<Token<'t>> {
     let last = &check[check.len() - 1];
-    vec![check[0].clone(), check[1].clone(), word("true", last), last.clone()]
+    vec![
+        check[0].clone(),
+        check[1].clone(),
+        word(condition, &check[2]),
+        last.clone(),
+    ]
 }
 
 /// True if the database computes a value for the column of this definition.

@@ -1,12 +1,13 @@
 //! Answers an error in a statement of a script: leaves out its table, the statement or one clause, or lets the error stand.
 
-use super::clauses::{check_around, column_position, entries, is_computed, text_column, true_check};
+use super::clauses::{check_around, check_of, column_position, entries, is_computed, text_column};
 use super::objects::{calls_writing_routine, object_name, type_omission};
 use super::tables::{Table, Tables, changes_earlier_rows, declaration_keyword, is_index};
 use super::usage::Usage;
 use super::without_effect::is_without_effect;
 use super::words::{has, has_pair, head, is_at, is_one_statement, left_out, name, name_at};
 use crate::base::sorting::SharedSort;
+use crate::language::ast::UNREADABLE_CHECK;
 use crate::language::diagnostics::{Diagnostic, Mistake, NameKind, Problem};
 use crate::language::lexer::{Token, TokenKind};
 use crate::language::lines::{ObjectKind, ScriptObject, SourceLine};
@@ -141,7 +142,11 @@ impl<'t> Script<'_, 't> {
 
         let (clause, replacement, reason) = match check_around(tokens, position) {
             Some(check) if table.is_pasted || is_missing_feature(problem) => {
-                (check.clone(), true_check(&tokens[check]), Omission::Check)
+                let mut names = tokens[check.clone()].iter().filter_map(name);
+                let is_written = names.any(|column| self.usage.writes(&subject, &column))
+                    || table.has_other_name && !table.changes.is_empty();
+                let condition = if is_written { UNREADABLE_CHECK } else { "true" };
+                (check.clone(), check_of(condition, &tokens[check]), Omission::Check)
             }
             None if table.is_pasted => {
                 let column = self.unread_column(tokens, position, (&subject, table))?;
@@ -231,12 +236,12 @@ fn is_slip(problem: &Problem) -> bool {
         }
         Problem::Twice { thing, .. } => *thing != NameKind::Table,
         Problem::Indentation | Problem::Tab | Problem::ValueCount { .. } => true,
-        Problem::Mistake(Mistake::CachedOrder { .. }) => true,
+        Problem::Mistake(Mistake::CachedOrder { .. } | Mistake::UnreadableCheck) => true,
         _ => problem.is_limit(),
     }
 }
 
 /// True for an error that no typing mistake explains.
 fn is_missing_feature(problem: &Problem) -> bool {
-    matches!(problem, Problem::NotInSql(_) | Problem::UnknownCharacter('~' | '&'))
+    matches!(problem, Problem::NotInSql(_) | Problem::UnknownCharacter('&'))
 }

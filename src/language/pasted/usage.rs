@@ -28,6 +28,10 @@ struct StatementUsage {
     tables: BTreeSet<String>,
     /// Its names, without the columns that it only sets.
     read: BTreeSet<String>,
+    /// The columns that it sets.
+    written: BTreeSet<String>,
+    /// The table of an insert that names no columns.
+    filled: Option<String>,
     /// It has a `*`, so that it passes on columns without naming them.
     takes_rows: bool,
 }
@@ -79,6 +83,9 @@ impl Usage {
                 ];
                 let changes = CHANGES.into_iter().zip(changes).filter(|(_, is_made)| *is_made);
                 self.changes.extend(changes.map(|(change, _)| (table.clone(), change)));
+                if token.is_word("into") && !has_columns(&tokens[at..]) {
+                    statement.filled = Some(table.clone());
+                }
                 statement.tables.insert(table);
             }
 
@@ -90,9 +97,10 @@ impl Usage {
                 self.fields.extend(names_within(token));
             }
             let is_assigned = clause.is_word("set") && follows("set ,") && is_at(tokens, at + 1, "=");
-            if !is_assigned && !clause.is_word("into") {
-                statement.read.insert(word);
-            }
+            match is_assigned || clause.is_word("into") {
+                true => statement.written.insert(word),
+                false => statement.read.insert(word),
+            };
         }
         self.types.extend(names_behind(tokens, "::"));
         self.tables.extend(statement.tables.iter().cloned());
@@ -113,6 +121,16 @@ impl Usage {
         CHANGES.into_iter().filter(is_made).collect()
     }
 
+    pub fn writes(&self, table: &str, column: &str) -> bool {
+        let mut of_table = self
+            .statements
+            .iter()
+            .filter(|statement| statement.tables.contains(table));
+        !self.changes_of(table).is_empty()
+            && of_table
+                .any(|statement| statement.written.contains(column) || statement.filled.as_deref() == Some(table))
+    }
+
     pub fn reads(&self, table: &str, column: &str) -> bool {
         let is_read = |statement: &StatementUsage| statement.read.contains(column);
         let of_table = || {
@@ -125,4 +143,12 @@ impl Usage {
             || of_table().any(is_read)
             || passes_rows && self.statements.iter().any(is_read)
     }
+}
+
+/// True if a list of columns follows `into` and its table.
+fn has_columns(tokens: &[Token<'_>]) -> bool {
+    let next = tokens
+        .iter()
+        .position(|token| token.is_symbol("(") || is_among(token, "values select default"));
+    next.is_some_and(|at| tokens[at].is_symbol("(") && !is_at(tokens, at + 1, "select"))
 }

@@ -25,8 +25,11 @@ fn check(text: &str) {
         assert!(edit::fault_lines(&same).iter().any(|other| other.fault == found.fault));
     }
     for broker in ["x", "rabbit"] {
-        if let Some(with) = edit::set_product(text, broker, Some("sqs")) {
-            assert!(edit::set_product(&with, broker, None).is_some(), "{with}");
+        if let Some(with) = crate::language::product_choice::set_product(text, broker, Some("sqs")) {
+            assert!(
+                crate::language::product_choice::set_product(&with, broker, None).is_some(),
+                "{with}"
+            );
         }
     }
     text.lines().for_each(|line| {

@@ -9,12 +9,15 @@ mod arithmetic;
 mod array;
 mod cast;
 mod clock;
+mod collation;
 mod declared_type;
+mod float;
 mod function;
 mod json;
 mod json_order;
 mod json_tree;
 mod number;
+mod regex;
 mod sql_function;
 mod typed_function;
 
@@ -23,8 +26,9 @@ pub(crate) use cast::{cast, parse_interval, type_name};
 pub(crate) use declared_type::normal_uuid;
 pub use function::aggregate;
 pub(crate) use json::{is_json, looks_like_json};
+pub(crate) use regex::regex;
 
-use super::{ErrorClass, Expr, Failure, Operator, Scope, SqlType};
+use super::{ErrorClass, Expr, Failure, FloatStep, Function, Operator, Scope, SqlType};
 use crate::base::limits;
 use crate::base::value::{Name, Row, Value};
 use std::cmp::Ordering;
@@ -206,6 +210,11 @@ fn binary(operator: Operator, left: &Expr, right: &Expr, scope: &dyn Scope) -> R
         _ => {
             let (l, r) = (evaluate(left, scope)?, evaluate(right, scope)?);
             let (l, r) = typed_literals(left, l, right, r, arithmetic::literal_like)?;
+            if let Expr::Call(Function::Float(FloatStep::To(width)), _) = right
+                && let Some(result) = float::compute(operator, [&l, &r], *width)
+            {
+                return result;
+            }
             return arithmetic::compute(operator, &l, &r);
         }
     };

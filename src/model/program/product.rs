@@ -66,6 +66,8 @@ pub struct Product {
     pub two_phase: bool,
     /// A message that one queue of a topic refuses is accepted by the others.
     pub partial_publish: bool,
+    /// `lease` and `attempts` are settings of its share groups, which are not simulated. To ignore them would hide a loss.
+    pub share_groups: bool,
     /// A client that is silent for this time loses its connection.
     pub heartbeat: Option<Millis>,
     pub rules: &'static [DocumentedRule],
@@ -95,6 +97,10 @@ pub struct ClientRules {
     pub batch: Option<u32>,
     /// Stands for the many messages that a receiver without a stated `prefetch` fetches. It would change every run, so it is a trial.
     pub prefetch: Option<u32>,
+    /// A publish waits for no confirm, unless the program asks for one. That is a trial too.
+    pub unconfirmed: bool,
+    /// Likewise: a message is not persistent, unless the program says so.
+    pub transient: bool,
 }
 
 /// The longest time that a product accepts for a clause.

@@ -42,6 +42,8 @@ pub struct Settings {
     pub(crate) allowed_differences: Vec<AllowedDifference>,
     /// Service and place of each instruction that `random()` decides.
     pub(crate) chance_decisions: BTreeSet<(u16, Pc)>,
+    /// The databases in which texts are ordered by a collation that the text does not state.
+    pub(crate) open_collations: BTreeSet<u16>,
     pub(crate) down_parts: Vec<SkippedDownPart>,
     pub(crate) left_out: Vec<LeftOutPart>,
 }
@@ -125,6 +127,11 @@ impl Program {
         self.settings.broker(broker).transactions_in_log || has_timeout && self.queues.iter().any(is_log)
     }
 
+    /// True if the product of a queue gives a message up after some deliveries.
+    pub(crate) fn product_counts_deliveries(&self, queue: u16) -> bool {
+        self.product_of(queue).is_some() && self.queues[usize::from(queue)].rules.attempts.is_some()
+    }
+
     /// The time for which the client of a service repeats an acknowledgement. `None` also if the delivery ends with its connection.
     pub(crate) fn ack_retries(&self, service: u16, queue: u16) -> Option<Millis> {
         let client = self.settings.client(service, self.queues[usize::from(queue)].broker);
@@ -140,7 +147,7 @@ pub struct QueueSettings {
     pub drops_oldest: bool,
     /// `expired to QUEUE`: destination of expired messages. None: [`QueueSchema::expired_to`](super::QueueSchema::expired_to) decides.
     pub expired_to: Option<u16>,
-    /// `nacks uncounted`: a delivery that ends with `nack` does not count towards `attempts`.
+    /// `nacks uncounted`: a delivery that ends with `nack` or by its `ack timeout` does not count towards `attempts`.
     pub nacks_uncounted: bool,
     /// `order any`: the queue promises no order.
     pub unordered: bool,
@@ -172,6 +179,8 @@ pub struct QueueSettings {
     pub(crate) redrive_publishes: bool,
     /// An expired message takes the waiting messages of its group with it.
     pub(crate) group_expires_together: bool,
+    /// In a grouped queue, a delivery that ends with its connection does not count towards `attempts`.
+    pub(crate) closed_session_uncounted: bool,
     /// All messages of a group go to the receiver of its first one, until that receiver's connection ends.
     pub(crate) pins_groups: bool,
 }
@@ -220,6 +229,12 @@ pub struct ClientSettings {
     pub send_buffer: Option<Millis>,
     /// `retries`: the client repeats a failed publish or acknowledgement by itself for this time.
     pub retries: Option<Millis>,
+    /// `retries 2 times`: it gives up earlier, after this number of repetitions.
+    pub retry_count: Option<u32>,
+    /// `confirms`: a publish waits for the broker's answer. Unless the text says otherwise, it does so in a run.
+    pub confirms: Option<bool>,
+    /// `persistence`: the messages outlast a restart of the broker. Unless the text says otherwise, they do so in a run.
+    pub persistence: Option<bool>,
     /// An acknowledgement is repeated for at most this time.
     pub ack_retries_max: Option<Millis>,
     /// `idempotence on`: the broker recognises the client's own retries.

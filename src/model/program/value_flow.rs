@@ -3,6 +3,7 @@
 //! The analysis ignores the order of statements, and joins all fields that have the same name. Only `uuid_order` and `origins` keep
 //! them apart.
 
+mod calendar;
 mod clock;
 mod item_ids;
 mod mask_rules;
@@ -11,6 +12,7 @@ mod reader;
 mod uuid_order;
 mod work_ids;
 
+pub(crate) use calendar::line_with_date;
 pub(crate) use clock::poll_waits_for_time;
 pub(crate) use item_ids::ItemIds;
 pub(crate) use mask_rules::MaskRules;

@@ -1,4 +1,4 @@
-//! Foreign keys. The database enforces them at the end of a statement.
+//! Foreign keys. The database enforces them at the end of a statement, or of its transaction.
 
 use crate::base::value::Name;
 
@@ -8,6 +8,8 @@ pub struct ForeignKey {
     /// In the order of the columns of the parent's key.
     pub columns: Vec<u16>,
     pub parent: ParentKey,
+    /// `initially deferred`: it is checked at the commit. Its actions still run at once.
+    pub is_deferred: bool,
 }
 
 /// The key that a foreign key refers to.

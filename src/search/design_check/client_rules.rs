@@ -1,16 +1,13 @@
 //! Rules of the simulation that differ between client libraries or server settings. A result names each rule that its run has used.
 //!
-//! A row is here only if the text itself states the rule, if the other rule needs a setting that the text does not name, or if no
-//! server can confirm it. All other defaults are tried: see `product_rules`.
+//! A row is here only if the text itself states the rule, or if the other rule needs a setting that the text does not name. All other
+//! defaults are tried: see `product_rules` and `fault_plan`.
 
 use crate::base::value::Value;
 use crate::engine::simulation::trace::{Event, EventKind, Party};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
 use crate::model::expression::{TypeDetail, normal_uuid};
-use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{
-    BrokerSchema, FaultKind, PromiseKind, QueueSchema, Relation, Request, Scenario, TriggerKind,
-};
+use crate::model::program::{FaultKind, PromiseKind, Request, Scenario, TriggerKind};
 
 /// The assumption that an outage can give a design; a key of the same message as the names of the rules.
 pub(super) const DEAD_LETTERS: &str = "dead-letters";
@@ -24,7 +21,7 @@ pub(super) struct ClientRule {
     pub was_used: fn(&Scenario, &Trace) -> bool,
 }
 
-static RULES: [ClientRule; 10] = [
+static RULES: [ClientRule; 6] = [
     ClientRule {
         name: "left-out",
         applies: |design| {
@@ -39,13 +36,8 @@ static RULES: [ClientRule; 10] = [
         was_used: |_, trace| stores_other_text_as_uuid(trace),
     },
     ClientRule {
-        name: "confirms",
-        applies: relies_on_confirms,
-        was_used: |_, _| true,
-    },
-    ClientRule {
         name: "known-ids",
-        applies: |design| receives(design, "jetstream", |_| true) && has_fault(design, &[FaultKind::Down]),
+        applies: |design| receives(design, "jetstream") && has_fault(design, &[FaultKind::Down]),
         was_used: |_, trace| {
             let is_restart = |event: &Event| {
                 matches!(
@@ -62,7 +54,7 @@ static RULES: [ClientRule; 10] = [
     ClientRule {
         name: "redelivery-delay",
         applies: |design| {
-            receives(design, "artemis", |_| true)
+            receives(design, "artemis")
                 && design
                     .promises
                     .iter()
@@ -75,16 +67,8 @@ static RULES: [ClientRule; 10] = [
         },
     },
     ClientRule {
-        name: "closed-session",
-        applies: |design| receives(design, "servicebus", |queue| queue.rules.grouped),
-        was_used: |_, trace| {
-            has(trace, |kind| matches!(kind, EventKind::Exit { .. }))
-                && has(trace, |kind| matches!(kind, EventKind::Exhausted { .. }))
-        },
-    },
-    ClientRule {
         name: "seek",
-        applies: |design| receives(design, "kafka", |_| true),
+        applies: |design| receives(design, "kafka"),
         was_used: |_, trace| {
             let mut passes = trace.history().passes.iter();
             passes.any(|pass| pass.message.is_some() && matches!(pass.end, PassOutcome::Failed(_)))
@@ -92,28 +76,8 @@ static RULES: [ClientRule; 10] = [
     },
     ClientRule {
         name: "single-ack",
-        applies: |design| receives(design, "artemis", |_| true),
+        applies: |design| receives(design, "artemis"),
         was_used: |_, trace| acknowledges_behind_open_message(trace),
-    },
-    ClientRule {
-        name: "persistent",
-        applies: |design| {
-            receives(design, "rabbitmq", |queue| !queue.rules.volatile) && has_fault(design, &[FaultKind::Down])
-        },
-        was_used: |design, trace| {
-            let is_classic = |own: &BrokerSchema| own.product.is_some_and(|product| product.name == "rabbitmq");
-            design.program.brokers.iter().any(is_classic) && outlasts_restart(trace)
-        },
-    },
-    // A long poll of a process that has ended can still take a message. That costs one attempt, so only a queue with one loses it.
-    ClientRule {
-        name: "open-poll",
-        applies: |design| receives(design, "sqs", |queue| queue.rules.attempts == Some(1)),
-        was_used: |_, trace| {
-            has(trace, |kind| {
-                matches!(kind, EventKind::Exit { .. } | EventKind::Crash { .. })
-            })
-        },
     },
 ];
 
@@ -141,17 +105,16 @@ fn triggers(design: &Scenario) -> impl Iterator<Item = &TriggerKind> {
         .map(|trigger| &trigger.kind)
 }
 
-/// True if a service receives from such a queue of a product whose name begins so.
-fn receives(design: &Scenario, product: &str, is_it: impl Fn(&QueueSchema) -> bool) -> bool {
+/// True if a service receives from a queue of this product.
+fn receives(design: &Scenario, product: &str) -> bool {
     triggers(design).any(|kind| {
         let TriggerKind::Receive { queue, .. } = kind else {
             return false;
         };
-        let is_of_product = design
+        design
             .program
             .product_of(*queue)
-            .is_some_and(|found| found.name.starts_with(product));
-        is_of_product && is_it(&design.program.queues[usize::from(*queue)])
+            .is_some_and(|found| found.name == product)
     })
 }
 
@@ -180,54 +143,5 @@ fn acknowledges_behind_open_message(trace: &Trace) -> bool {
             && pass.end == PassOutcome::Done
             && !is_answered
             && later.any(|later| has(later, |own| matches!(own, Request::Ack(_))))
-    })
-}
-
-/// A message from before an outage of its broker is delivered after it.
-fn outlasts_restart(trace: &Trace) -> bool {
-    let is_outage = |event: &Event| {
-        matches!(
-            event.kind,
-            EventKind::Down {
-                party: Party::Broker(_),
-                ..
-            }
-        )
-    };
-    let Some(outage) = trace.events.iter().position(is_outage) else {
-        return false;
-    };
-    trace.events[outage..].iter().any(|event| {
-        let EventKind::Delivery { queue, message, .. } = event.kind else {
-            return false;
-        };
-        let mut facts = trace.last.facts(Relation::Queue(queue)).iter();
-        facts.any(|fact| fact.identity == u64::from(message) && (fact.stamp.event as usize) < outage)
-    })
-}
-
-/// A block publishes to RabbitMQ, and then marks, deletes, commits or acknowledges what would let it publish again. Or it handles
-/// the error of that publish.
-fn relies_on_confirms(design: &Scenario) -> bool {
-    let program = &design.program;
-    let is_publish = |request: &Request| match (request, program.party_of(request)) {
-        (
-            Request::Publish {
-                asynchronous: false, ..
-            },
-            Some(Party::Broker(broker)),
-        ) => program.brokers[usize::from(broker)]
-            .product
-            .is_some_and(|product| product.name.starts_with("rabbitmq")),
-        _ => false,
-    };
-    TriggerBlock::all(program).any(|block| {
-        let requests = || block.steps(program).map(|(.., request)| request);
-        let has_transaction = requests().any(|request| matches!(request, Request::Transaction { .. }));
-        let mut later = requests().skip_while(|request| !is_publish(request));
-        let mut publishes = block.steps(program).filter(|(.., request)| is_publish(request));
-        let handles_error = publishes.any(|(pc, ..)| block.service(program).handlers_of(pc).next().is_some());
-        !has_transaction
-            && (handles_error || later.any(|request| matches!(request, Request::Sql { .. } | Request::Ack(_))))
     })
 }

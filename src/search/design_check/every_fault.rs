@@ -85,6 +85,10 @@ impl EveryFault {
         let Some(planned) = self.planned.pop_front() else {
             return true;
         };
+        // A design that fails whatever its clients are set to is told that first.
+        if matches!(planned.variant.rule, Some(Condition::Without(_))) && !self.has_begun && !self.failures.is_empty() {
+            return self.planned.is_empty();
+        }
         let places = match planned.length {
             Some(length) if planned.may_be_equal && !self.has_begun => self.equal_lengths_of(&planned).open_at(length),
             _ => None,
@@ -210,7 +214,7 @@ impl EveryFault {
         let harm = finding.map_or(Harm::Endless, Harm::Breach);
         let cure = match condition {
             // These name the setting that decides, and a cause only its consequence.
-            Condition::Rule(_) | Condition::Outage(Some(_)) => None,
+            Condition::Rule(_) | Condition::Without(_) | Condition::Outage(Some(_)) => None,
             _ => finding.and_then(|finding| why(finding, scenario, &trace).cure),
         };
         let cure = cure.or(condition.cure(&harm, scenario));
@@ -322,8 +326,8 @@ fn whole_pass_delayed(step: &StepName, length: Millis, variant: &VariantText) ->
 
 /// `trace` is the run with the fault.
 fn condition_of(fault: &Fault, variant: &VariantText, trace: &Trace) -> Condition {
-    if let Some(rule) = variant.rule {
-        return Condition::Rule(rule);
+    if let Some(rule) = &variant.rule {
+        return rule.clone();
     }
     match fault {
         Fault::Crash(point, Some(RESTART_DEFAULT)) if point.side == Side::During => Condition::CrashDuringCall,

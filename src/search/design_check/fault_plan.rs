@@ -1,8 +1,8 @@
 //! Lists the sweeps that try every fault. Each has one kind and one length, and strikes at each visit of each step.
 //!
 //! Of several faults with one harm the first is told, so the most ordinary ones come first: races and errors, which need no
-//! long fault; long crashes and stalls, the shortest first; the races of variants; and at last outages, which strike many steps at
-//! once. A crash without a restart is longer than a day, and is left out.
+//! long fault; long crashes and stalls, the shortest first; the races of variants; outages, which strike many steps at
+//! once; and at last what only the defaults of a client make harmful. A crash without a restart is longer than a day, and is left out.
 
 use super::database_rules::mysql_line;
 use super::fault_lengths::{FaultLengths, MARGIN};
@@ -11,10 +11,12 @@ use super::variant_text::VariantText;
 use super::{added_inputs, moved_inputs};
 use crate::base::value::Millis;
 use crate::engine::simulation::{FaultFilter, InjectionSite, run};
+use crate::language::{parse_if_valid, safeguards};
 use crate::model::expression::ErrorClass;
+use crate::model::program::product::Clause;
 use crate::model::program::{Fault, FaultKind, RESTART_DEFAULT, Request, Scenario, TriggerKind};
 use crate::search::copy_source::CopySource;
-use crate::search::doubt::Inputs;
+use crate::search::doubt::{Condition, Inputs};
 use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
@@ -102,6 +104,7 @@ pub(super) fn all(design: VariantText) -> VecDeque<PlannedSweep> {
     for length in lengths {
         plan.add_kinds(&[Down, Cut], Some(length), Promises);
     }
+    plan.sweeps.extend(without_safeguards(&plan.variant));
     for length in plan.lengths.beyond_rounds.clone() {
         plan.add_kinds(&[Crash], Some(length), Promises);
     }
@@ -163,6 +166,42 @@ fn crash_during_request() -> FaultFilter {
     }
 }
 
+/// The faults that lose a message, if its client has the defaults of its product.
+fn without_safeguards(design: &VariantText) -> Vec<PlannedSweep> {
+    let (program, mut sweeps) = (&design.scenario.program, Vec::new());
+    for safeguard in safeguards::SAFEGUARDS {
+        let Some(text) = safeguards::stated(&design.text, program, &[safeguard], "off") else {
+            continue;
+        };
+        let Some(scenario) = parse_if_valid(&text) else {
+            continue;
+        };
+        let trace = run(&scenario.program, design.trace().faults(), design.events_max());
+        let mut plan = FaultPlan::new(VariantText {
+            rule: Some(Condition::Without(safeguard)),
+            ..VariantText::new(&text, Rc::new(scenario), trace, Inputs::AsWritten)
+        });
+        if safeguard == Clause::Confirms {
+            plan.add_kinds(
+                &[FaultKind::LoseRequest, FaultKind::Refuse],
+                None,
+                SweepPurpose::Promises,
+            );
+        } else {
+            // A restart harms the messages that wait, whichever party the current step needs.
+            for broker in program.brokers.iter().filter(|broker| broker.product.is_some()) {
+                let restart = FaultFilter {
+                    party: Some(broker.name.clone()),
+                    ..FaultFilter::of_kind(FaultKind::Down)
+                };
+                plan.add(restart, Some(RESTART_DEFAULT), SweepPurpose::Promises);
+            }
+        }
+        sweeps.append(&mut plan.sweeps);
+    }
+    sweeps
+}
+
 /// The races with each rule of MySQL that a line of the text depends on.
 fn with_mysql_rules(design: &VariantText) -> Vec<VariantText> {
     let mut variants = Vec::new();
@@ -173,7 +212,7 @@ fn with_mysql_rules(design: &VariantText) -> Vec<VariantText> {
         for mut variant in std::iter::once(design.clone()).chain(added_inputs::all(design)) {
             let scenario = Rc::make_mut(&mut variant.scenario);
             (rule.change)(Rc::make_mut(&mut scenario.program), &variant.text);
-            variant.rule = Some(rule.name);
+            variant.rule = Some(Condition::Rule(rule.name));
             variants.push(variant);
         }
     }

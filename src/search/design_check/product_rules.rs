@@ -6,7 +6,8 @@
 use super::database_rules::{mysql_databases, mysql_line};
 use super::trials::{ChangeRule, Trial, TrialSource, set_rule};
 use crate::language::outline::{Block, Words};
-use crate::language::{edit, other_broker_named, parse_if_valid};
+use crate::language::product_choice::set_product;
+use crate::language::{other_broker_named, parse_if_valid};
 use crate::model::program::product::{self, Product};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::settings::OtherRule;
@@ -227,7 +228,7 @@ fn like_simulated(source: &TrialSource<'_>, broker: &Block<'_>) -> Option<(Condi
     // `sqs` with `grouped` is the FIFO queue of that family.
     let family = product::all().iter().filter(|own| own.name.starts_with(named.name));
     let texts = [named].into_iter().chain(family).filter_map(|own| {
-        let text = edit::set_product(source.outline.text, broker.name(), Some(own.name))?;
+        let text = set_product(source.outline.text, broker.name(), Some(own.name))?;
         Some((parse_if_valid(&text)?.notes.len(), own.name, text))
     });
     let (_, product, text) = texts.min_by_key(|(unsupported, ..)| *unsupported)?;

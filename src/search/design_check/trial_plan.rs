@@ -1,9 +1,9 @@
 //! The rows of the table of trials that sweep a changed text.
 
 use super::product_rules::{default_prefetch, named_products, other_rules};
-use super::trials::{Trial, TrialSource, other_partitions, row_orders, second_item, without_faults};
+use super::trials::{Trial, TrialSource, other_collation, other_partitions, row_orders, second_item, without_faults};
 
-const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 7] = [
+const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 8] = [
     without_faults,
     second_item,
     row_orders,
@@ -11,6 +11,7 @@ const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 7] = [
     named_products,
     default_prefetch,
     other_rules,
+    other_collation,
 ];
 
 pub(super) fn all(source: &TrialSource<'_>) -> Vec<Trial> {

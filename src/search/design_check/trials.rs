@@ -236,6 +236,24 @@ pub(super) fn row_orders(source: &TrialSource<'_>) -> Vec<Trial> {
     trials
 }
 
+/// For a database that orders texts, by a collation that its line does not state.
+pub(super) fn other_collation(source: &TrialSource<'_>) -> Vec<Trial> {
+    let open = &source.scenario.program.settings.open_collations;
+    let databases = (0..).zip(source.outline.declared("database"));
+    let trial = |(_, database): (u16, &Block<'_>)| {
+        let stated = source.outline.appended(&database.words, " collate \"en_US\"");
+        let text = source.outline.spliced(vec![stated]);
+        Trial {
+            compares: false,
+            ..Trial::new(Condition::Collation(database.name().into()), text, Some(database.line))
+        }
+    };
+    databases
+        .filter(|(number, _)| open.contains(number))
+        .map(trial)
+        .collect()
+}
+
 /// For keys that may share a partition by chance, and for partitions that come in the order of their messages by chance.
 pub(super) fn other_partitions(source: &TrialSource<'_>) -> Vec<Trial> {
     let program = &source.scenario.program;

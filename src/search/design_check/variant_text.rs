@@ -5,7 +5,7 @@ use crate::engine::simulation::{Pass, Trace};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Program, Relation, Scenario, TriggerKind};
 use crate::search::comparison::Comparison;
-use crate::search::doubt::Inputs;
+use crate::search::doubt::{Condition, Inputs};
 use crate::search::events_with_fault;
 use std::rc::Rc;
 
@@ -17,8 +17,8 @@ pub(super) struct VariantText {
     pub inputs: Inputs,
     /// The time by which an added or moved input follows what it is to pass.
     pub gap: Option<Millis>,
-    /// The name of the rule of a product that its scenario has, and its text cannot state.
-    pub rule: Option<&'static str>,
+    /// The rule of a product that its scenario has, unlike that of the design.
+    pub rule: Option<Condition>,
 }
 
 /// A pass, and the time from its first step to its last.

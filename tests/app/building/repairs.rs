@@ -187,7 +187,8 @@ fn repaired_systems_end_green_with_brokers_that_store_messages() {
             .find_map(|line| line.strip_prefix("broker ")?.split(' ').next())
             .expect("a broker");
         for product in crate::sample::third(PRODUCTS) {
-            let text = crashpoint::language::edit::set_product(&plain, broker, Some(product)).expect("a broker");
+            let text =
+                crashpoint::language::product_choice::set_product(&plain, broker, Some(product)).expect("a broker");
             update(&mut model, Command::Edit(text.into()));
             update(&mut model, Command::EditDone);
             match repaired(&mut model, offers_max) {

@@ -4,6 +4,7 @@ use super::{RETRY, changed, number, parsed, preset};
 use crate::support::sample;
 use crashpoint::base::texts::Language;
 use crashpoint::change::bound::numbers;
+use crashpoint::language::product_choice::set_product;
 
 fn keys(text: &str) -> Vec<String> {
     numbers(text, &parsed(text)).iter().map(|number| number.key()).collect()
@@ -52,7 +53,7 @@ fn a_product_gives_its_defaults_and_hides_what_it_lacks() {
     assert_eq!(number(&like("jetstream"), "dedupe:payments").value, Some(120_000));
     assert_eq!(keys(&like("rabbitmq")), ["takes:bank"]);
     assert_eq!(
-        keys(&changed(preset("P2"), "broker sqs", "broker sqs like kafka")),
+        keys(&set_product(preset("P2"), "sqs", Some("kafka")).expect("a broker")),
         ["takes:bank", "expires:payments"]
     );
     let set = number(&like("sqs"), "lease:payments").with_value(&like("sqs"), 9_000);

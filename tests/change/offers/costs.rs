@@ -166,8 +166,14 @@ fn repair_tells_unchecked_crash_points_from_broken_ones() {
 #[test]
 fn an_offer_names_no_edit_that_a_later_one_has_undone() {
     let all = offers(&text("task-before-its-row"));
-    assert_eq!(all[0].edits, ["outbox", "acknowledge-last", "idempotency-key"]);
-    assert_eq!(all[2].edits, ["perhaps-twice", "outbox", "acknowledge-last"]);
+    assert_eq!(
+        all[0].edits,
+        ["outbox", "acknowledge-last", "idempotency-key", "safe-publish"]
+    );
+    assert_eq!(
+        all[2].edits,
+        ["perhaps-twice", "outbox", "acknowledge-last", "safe-publish"]
+    );
 }
 
 #[test]

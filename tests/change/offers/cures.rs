@@ -159,7 +159,10 @@ fn a_promise_that_excuses_interrupted_work_is_not_called_impossible() {
 #[test]
 fn a_shared_inbox_gets_its_consumer_in_the_check_too() {
     let all = offers(&text("shared-inbox-checked-first"));
-    assert_eq!(all.first().map(|offer| &*offer.edits), Some(&["inbox-key"][..]));
+    assert_eq!(
+        all.first().map(|offer| &*offer.edits),
+        Some(&["inbox-key", "safe-publish"][..])
+    );
 }
 
 #[test]

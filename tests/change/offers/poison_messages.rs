@@ -73,7 +73,7 @@ fn with_a_classic_queue_the_receiver_rejects_it() {
         usual,
     ] {
         let offer = first(&text);
-        assert_eq!(named(&offer), "repair reject-poison", "{text}");
+        assert_eq!(named(&offer), "repair reject-poison + safe-publish", "{text}");
         assert!(offer.text.contains("queue jobs dead jobs_dead") && offer.text.contains("nack m dead"));
     }
 }

@@ -6,7 +6,7 @@ use crate::support::{read, run_text};
 use crashpoint::base::texts::Language;
 use crashpoint::engine::simulation::Trace;
 use crashpoint::judge::describe;
-use crashpoint::language::{self, edit};
+use crashpoint::language::{self, product_choice};
 use crashpoint::model::program::Relation;
 use crashpoint::model::program::product::{self, Clause};
 
@@ -171,12 +171,13 @@ fn the_acknowledgement_timeout_closes_the_channel() {
     ack m
 "
     );
-    let trace = story("rabbitmq", "", &slow);
+    let trace = story("rabbitmq-quorum", "", &slow);
     assert_eq!(times(&trace, "disconnected by b for no ack"), [1_800_001]);
     assert_eq!(times(&trace, "delivery q:1 number 2"), [1_800_002]);
+    assert!(times(&story("rabbitmq", "", &slow), "disconnected by b for no ack").is_empty());
     // A message that is acknowledged in time does not prolong the run.
     let quick = format!("{ONE_MESSAGE}service K\n  receive q as m ack m\n");
-    assert!(story("rabbitmq", "", &quick).ended_at < 60_000);
+    assert!(story("rabbitmq-quorum", "", &quick).ended_at < 60_000);
 }
 
 #[test]
@@ -557,7 +558,7 @@ fn every_unsupported_clause_is_noted_with_its_line() {
         "a broker without a product supports every clause"
     );
     for product in product::all() {
-        let text = edit::set_product(ALL_CLAUSES, "b", Some(product.name)).expect("the broker is there");
+        let text = product_choice::set_product(ALL_CLAUSES, "b", Some(product.name)).expect("the broker is there");
         let scenario = read(&text);
         let noted: Vec<u32> = scenario.notes.iter().map(|note| note.line).collect();
         let wanted: Vec<u32> = lines
@@ -565,6 +566,8 @@ fn every_unsupported_clause_is_noted_with_its_line() {
             .filter(|(_, clause)| match (product.name, clause) {
                 // These products have the clause, but not as this text uses it.
                 ("sqs" | "sqs-fifo", Clause::Attempts) | ("sqs-fifo", Clause::PublishAfter) => true,
+                // The choice of the product has put them into a comment.
+                ("kafka", Clause::Lease | Clause::Attempts) => false,
                 _ => product.unsupported(*clause).is_some(),
             })
             .map(|(line, _)| *line)

@@ -3,7 +3,7 @@
 use crate::support::{faults, read, run_text};
 use crashpoint::base::texts::Language;
 use crashpoint::judge::verdict;
-use crashpoint::language::{GRAMMAR, edit};
+use crashpoint::language::{GRAMMAR, product_choice};
 use crashpoint::model::program::product::{self, Clause, Product};
 
 /// Rules of the grammar whose words can concern a broker.
@@ -86,7 +86,7 @@ fn fixture(name: &str, product: Option<&Product>) -> Option<String> {
     let text = std::fs::read_to_string(path).ok()?;
     let program = read(&text).program;
     let broker = program.brokers.iter().find(|broker| broker.product.is_some())?;
-    Some(edit::set_product(&text, &broker.name, product.map(|product| product.name)).unwrap_or(text))
+    Some(product_choice::set_product(&text, &broker.name, product.map(|product| product.name)).unwrap_or(text))
 }
 
 /// A scenario shows a rule if its `expect` line is met, and if its run is different with another product or without one.

@@ -102,10 +102,10 @@ promise value (select sum(total) * 100 from orders) = 445
         assert_eq!(verdict(&text), "healthy");
         let notes = notes(&text, Language::En);
         let assumed = Vec::from_iter(notes.iter().filter(|note| note.starts_with("Assumes")));
-        assert_eq!(assumed.len(), 2, "{notes:#?}");
-        assert!(assumed[0].contains("~ '^[A-Z]+$'"), "{notes:#?}");
+        assert_eq!(assumed.len(), 1, "{notes:#?}");
+        assert_eq!(verdict(&text.replace("11, 'A'", "11, 'a'")), "wrong value");
         assert!(
-            assumed[1].contains("orders_touch") && assumed[1].contains("outbox_wake"),
+            assumed[0].contains("orders_touch") && assumed[0].contains("outbox_wake"),
             "{notes:#?}"
         );
 
@@ -134,7 +134,7 @@ fn a_part_that_nothing_depends_on_is_a_note() {
         "create function f() returns int begin atomic select case when true then 1 end; select 2; end;",
         "create policy p on audit using (true);",
         "create rule r as on delete to orders\ndo instead nothing;",
-        "create index on orders (id) where state ~ 'a';",
+        "create index on orders (id) where state similar to 'a';",
         "create unique index on audit (abs(id));",
         "create type mood as enum ('a');\nalter type mood rename value 'a' to 'b';",
         "do $$ begin create role app; exception when duplicate_object then null; end $$;",
@@ -154,8 +154,8 @@ fn a_part_that_nothing_depends_on_is_a_note() {
 #[test]
 fn a_check_and_a_harmless_trigger_are_assumptions() {
     for script in [
-        "alter table orders add check (state ~ '^[a-z]+$');",
-        "alter table orders add constraint c check (num_nonnulls(state, code) > 0) not valid, add check (state similar to 'a');",
+        "alter table orders add check (code ~ '^\\w+$');",
+        "alter table orders add constraint c check (num_nonnulls(code) > 0) not valid, add check (code similar to 'a');",
         "alter table orders add column day date not null default current_date;",
         "alter table orders add column twice int generated always as (id * 2) stored;",
         "create domain positive as int check (value > 0);\nalter table orders add column size positive;",
@@ -238,8 +238,8 @@ fn a_statement_behind_a_left_out_one_takes_effect() {
 
 #[test]
 fn every_result_names_an_assumption_with_its_line() {
-    let text = with_script("alter table orders add check (state ~ 'a');");
-    let named = "`check (state ~ 'a')` (line 5)";
+    let text = with_script("alter table orders add check (code similar to 'a');");
+    let named = "`check (code similar to 'a')` (line 5)";
     for verb in ["run", "sweep", "check"] {
         let (status, out) = command(&[verb], &text);
         assert!(

@@ -53,11 +53,6 @@ fn a_wrong_key_is_a_doubt_however_its_values_fall() {
 #[ignore = "slow: make test-all"]
 fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
     for (name, said, (harmful, harmless)) in [
-        (
-            "publisher-confirms",
-            "only with publisher confirms",
-            ("like rabbitmq", "like sqs"),
-        ),
         ("mysql-duplicate-key", "behaves as PostgreSQL", ("mysql", "store")),
         (
             "kafka-failed-pass",
@@ -70,11 +65,6 @@ fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
             ("refuse Worker.call-api.1", "refuse Worker.call-api.2"),
         ),
         (
-            "rabbitmq-message-in-restart",
-            "is not persistent",
-            ("down bus at 10s", "down bus at 50s"),
-        ),
-        (
             "jetstream-dedupe-restart",
             "forgets them",
             ("down b at 10s", "down b at 5min"),
@@ -83,16 +73,6 @@ fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
             "artemis-redelivery-delay",
             "has no `redelivery-delay`",
             ("refuse Books.insert-history.1", ""),
-        ),
-        (
-            "servicebus-session-closed",
-            "keeps blocking",
-            ("m.id = 1 exit", "m.id = 9 exit"),
-        ),
-        (
-            "sqs-poll-of-dead-process",
-            "open long poll",
-            ("attempts 1", "attempts 3"),
         ),
         (
             "servicebus-long-work",

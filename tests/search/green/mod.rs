@@ -10,6 +10,7 @@ mod lost_replies;
 mod mutations;
 mod new_ids;
 mod poller_races;
+mod products;
 mod properties;
 mod races;
 mod random_faults;

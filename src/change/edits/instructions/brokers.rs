@@ -3,8 +3,8 @@
 use super::Instruction;
 use crate::base::texts::{self, Language};
 use crate::change::edits::reading::editable::Editable;
-use crate::language::edit::set_product;
 use crate::language::outline::Block;
+use crate::language::product_choice::switch_product;
 use crate::model::program::design::StepFacts;
 use crate::model::program::product::{self, Product};
 use crate::model::program::{Party, Request, Scenario, TriggerKind};
@@ -73,7 +73,7 @@ pub(crate) fn on_each_product(text: &str, scenario: &Scenario) -> Vec<(&'static 
     }
     let with_product = |product: &'static Product| {
         let changed = names.iter().try_fold(text.to_owned(), |text, name| {
-            set_product(&text, name, Some(product.name))
+            switch_product(&text, name, Some(product.name))
         });
         Some((product, changed?))
     };

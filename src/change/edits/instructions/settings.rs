@@ -10,7 +10,7 @@ use crate::change::bound::numbers;
 use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::words::encloses;
 use crate::change::edits::writing::inbox_lines::has_inbox_columns;
-use crate::language::outline::Words;
+use crate::language::outline::{Word, Words};
 use crate::model::program::settings::ClientSettings;
 use crate::model::program::{Exhausted, Program, TriggerKind};
 use crate::search::Assumption;
@@ -157,31 +157,31 @@ impl SettingList {
                 self.add_count(intake.batch, name, "batch");
                 self.add_count(Some(intake.handlers).filter(|count| *count > 1), name, "handlers");
             }
-            // Without a line of its own, a client has the defaults of its product.
             let clients = program.settings.clients.get(usize::from(index)).into_iter().flatten();
             for (client, broker) in clients.zip(&program.brokers) {
-                if block
-                    .children
-                    .iter()
-                    .any(|line| line.is("client") && line.name() == &*broker.name)
-                {
-                    self.add_client(name, client);
+                let lines = block.children.iter();
+                for line in lines.filter(|line| line.is("client") && line.name() == &*broker.name) {
+                    self.add_client(name, client, &line.words);
                 }
             }
         }
     }
 
-    fn add_client(&mut self, service: &str, client: &ClientSettings) {
-        let start = if client.starts_at_end { "end" } else { "beginning" };
-        self.add_if(true, service, &format!("starts-at-{start}"));
-        self.add_if(!client.reads_uncommitted, service, "reads-committed");
-        self.add_if(client.idempotent, service, "idempotent");
-        self.add_if(client.retries.is_none(), service, "no-retries");
-        self.add_if(
-            client.auto_commit.is_some() && !client.commits_finished,
-            service,
-            "auto-commit",
-        );
+    /// What a line leaves open has the default of its product, and is no setting to make.
+    fn add_client(&mut self, service: &str, client: &ClientSettings, line: &[Word<'_>]) {
+        for (words, name) in [
+            ("starts at end", "starts-at-end"),
+            ("starts at beginning", "starts-at-beginning"),
+            ("reads committed", "reads-committed"),
+            ("idempotence on", "idempotent"),
+            ("retries off", "no-retries"),
+            ("confirms on", "confirms"),
+            ("persistence on", "persistence"),
+        ] {
+            self.add_if(line.has(words), service, name);
+        }
+        let has_timer = line.has("auto commit") && client.auto_commit.is_some();
+        self.add_if(has_timer, service, "auto-commit");
     }
 
     /// The SQL of the review has the tables of the standard relays, and the inboxes that an edit has written.

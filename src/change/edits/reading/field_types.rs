@@ -5,7 +5,7 @@
 
 use super::editable::Editable;
 use crate::base::value::{Name, Value};
-use crate::model::expression::{Expr, Function, SqlType, StoredForm, TypeDetail, cast};
+use crate::model::expression::{Expr, FloatWidth, Function, SqlType, StoredForm, TypeDetail, cast};
 use crate::model::program::value_flow::{Link, Origins};
 use crate::model::program::{Relation, Request, Service};
 use crate::model::sql::Column;
@@ -186,7 +186,11 @@ fn stated_type(value: &Expr) -> Option<String> {
 /// An enum is a text here: its type need not exist in the database of the new column.
 fn declaration(column: &Column) -> String {
     match column.detail {
-        TypeDetail::Plain | TypeDetail::CaseFree => type_name(column.kind).to_owned(),
+        TypeDetail::Plain | TypeDetail::CaseFree | TypeDetail::SmallInt | TypeDetail::Collated(_) => {
+            type_name(column.kind).to_owned()
+        }
+        TypeDetail::Float(FloatWidth::Real) => "real".to_owned(),
+        TypeDetail::Float(FloatWidth::Double) => "double precision".to_owned(),
         TypeDetail::Json { is_binary: true } => "jsonb".to_owned(),
         TypeDetail::Json { is_binary: false } => "json".to_owned(),
         TypeDetail::Uuid => "uuid".to_owned(),
@@ -229,7 +233,8 @@ fn width(kind: SqlType) -> u8 {
 fn precision(detail: TypeDetail) -> (i64, i64) {
     match detail {
         TypeDetail::Decimal { digits, places } => (places, digits),
-        TypeDetail::Plain | TypeDetail::CaseFree => (i64::MAX, 0),
+        TypeDetail::Float(width) => (i64::MAX, width as i64 - 2),
+        TypeDetail::Plain | TypeDetail::CaseFree | TypeDetail::SmallInt | TypeDetail::Collated(_) => (i64::MAX, 0),
         TypeDetail::Json { .. } | TypeDetail::Uuid | TypeDetail::Array(_) => (i64::MAX, 1),
     }
 }

@@ -6,8 +6,8 @@ use crate::change::edits::reading::consumer::consumers;
 use crate::change::edits::reading::editable::{Editable, name_before_columns};
 use crate::change::edits::reading::words::{action, does};
 use crate::change::edits::writing::keys::with_key;
-use crate::language::edit::set_product;
 use crate::language::outline::{Block, Body, Splice, Word, WordKind, Words};
+use crate::language::product_choice::switch_product;
 use crate::model::program::product::{self, Clause};
 
 const GENERIC: &str = "generic";
@@ -144,7 +144,7 @@ pub fn brokers<'d>(editable: &'d Editable<'d>) -> Vec<Site<'d>> {
             } else {
                 Vec::new()
             });
-            set_product(&text, block.name(), Some(choice).filter(|name| *name != GENERIC))
+            switch_product(&text, block.name(), Some(choice).filter(|name| *name != GENERIC))
         };
         let site = Site::new(
             SwitchKind::Broker,

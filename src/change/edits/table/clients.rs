@@ -3,6 +3,7 @@
 use super::declarations::missing_acks;
 use crate::change::edits::reading::editable::Editable;
 use crate::language::outline::{Block, Splice, Words};
+use crate::language::safeguards::{self, SAFEGUARDS};
 use crate::model::program::settings::ClientSettings;
 use crate::model::program::{Request, Service, TriggerKind};
 
@@ -39,6 +40,16 @@ pub fn no_retries(editable: &Editable<'_>) -> Vec<String> {
         client.settings.retries.is_some() && !client.settings.idempotent && publishes
     };
     with_setting(editable, "retries", "off", repeats)
+}
+
+/// Each service that publishes waits for confirms, and sends persistent messages.
+pub fn safe_publish(editable: &Editable<'_>) -> Vec<String> {
+    Vec::from_iter(safeguards::stated(
+        editable.text,
+        &editable.scenario.program,
+        &SAFEGUARDS,
+        "on",
+    ))
 }
 
 /// The consumer commits its offset after the work, instead of a timer.

@@ -1,4 +1,4 @@
-//! Foreign keys, checked at the end of a statement as by PostgreSQL's triggers.
+//! Foreign keys, checked at the end of a statement as by PostgreSQL's triggers. A deferred one is checked at the end of its transaction.
 //!
 //! A check that waits for a lock begins again afterwards, so it must be repeatable.
 
@@ -26,7 +26,9 @@ const KEY_SHARE: LockPurpose = LockPurpose::Select(RowLock {
 });
 
 impl Executor<'_> {
-    pub(super) fn check_foreign_keys(&mut self, changed: &UncheckedRow) -> Result<(), Interruption> {
+    /// `at_commit`: the row has been changed by an earlier statement.
+    pub(super) fn check_foreign_keys(&mut self, changed: &UncheckedRow, at_commit: bool) -> Result<(), Interruption> {
+        let has_later_commit = self.database.is_in_block(self.session);
         self.claim_cascaded()?;
         let table = self.database.table(changed.table);
         let after = table
@@ -37,14 +39,26 @@ impl Executor<'_> {
         let schema = self.schema;
         for (child_table, key) in schema.foreign_keys() {
             self.reader.meter.spend(SCAN_STEPS)?;
+            let is_due = at_commit == (key.is_deferred && has_later_commit);
             if key.parent.table == changed.table
                 && let [Some(old), new] = versions(&self.parent_columns(key))
                 && new.as_ref() != Some(&old)
                 && !old.contains(&Value::Null)
             {
-                self.follow_parent(child_table, key, &old, new)?;
+                let action = match new {
+                    Some(_) => key.parent.on_update,
+                    None => key.parent.on_delete,
+                };
+                let acts_now = match action {
+                    ReferentialAction::NoAction => is_due,
+                    _ => !at_commit,
+                };
+                if acts_now {
+                    self.follow_parent(child_table, (key, action), &old, new)?;
+                }
             }
-            if child_table == changed.table
+            if is_due
+                && child_table == changed.table
                 && let [old, Some(new)] = versions(&key.columns)
                 && old.as_ref() != Some(&new)
                 && !new.contains(&Value::Null)
@@ -100,15 +114,10 @@ impl Executor<'_> {
     fn follow_parent(
         &mut self,
         child_table: u16,
-        key: &ForeignKey,
+        (key, action): (&ForeignKey, ReferentialAction),
         old: &[Value],
         new: Option<Vec<Value>>,
     ) -> Result<(), Interruption> {
-        let action = if new.is_some() {
-            key.parent.on_update
-        } else {
-            key.parent.on_delete
-        };
         let new = match action {
             ReferentialAction::NoAction if self.lock_parent(key, old)? => return Ok(()),
             ReferentialAction::NoAction | ReferentialAction::Restrict => {

@@ -6,7 +6,7 @@
 
 use super::super::agenda::AgendaEntry;
 use super::super::kernel::Kernel;
-use super::super::timing::{TIMEOUT, TRAVEL};
+use super::super::timing::{TIMEOUT, TRAVEL, retry_wait};
 use super::super::trace::{ClientChange, EventKind, InstanceId, Party};
 use super::super::world::{
     AsyncPublish, ConnectionRole, Executed, Payload, PublishStage, Sending, SentRequest, TaskId,
@@ -51,7 +51,7 @@ impl Kernel<'_> {
         let (broker, row) = self.produced(instance, sent)?;
         let now = self.world.now;
         let earlier = self.unsent(instance, self.world.instance(instance).life, broker);
-        let leaves = earlier.map(|(_, own)| if own.has_failed { now } else { own.leaves_at.max(now) });
+        let leaves = earlier.map(|(_, own)| if own.failures > 0 { now } else { own.leaves_at.max(now) });
         let leaves_at = leaves.max()?;
         Some(self.enter(id, sent, row, leaves_at, delay))
     }
@@ -68,7 +68,8 @@ impl Kernel<'_> {
         };
         let (instance, cause, role) = (task.instance, task.last_event, self.role_of(task));
         let connection = self.party_of(task).map(|party| task.connections.to(party));
-        if connection.is_some_and(|own| own.failure(role).is_some()) {
+        let is_unnoticed = class == ErrorClass::Timeout && self.is_unconfirmed(id);
+        if is_unnoticed || connection.is_some_and(|own| own.failure(role).is_some()) {
             return false;
         }
         let produced = task
@@ -96,8 +97,29 @@ impl Kernel<'_> {
         self.repeat_later(number, class, done, cause)
     }
 
-    /// Schedules the next attempt: when the broker can be reached again, or at the deadline. The attempts in between would all fail,
-    /// and are left out.
+    /// The time at which a client learns that an attempt has failed.
+    pub(in crate::engine::simulation) fn failure_noticed_at(&self, class: ErrorClass) -> Millis {
+        self.world.now + if class == ErrorClass::Timeout { TIMEOUT } else { TRAVEL }
+    }
+
+    /// The time of a client's next attempt, and the new count of its failures. `None` if it has no attempt left.
+    ///
+    /// A client that counts nothing tries again when the broker can be reached. The attempts in between would all fail, and are left out.
+    pub(in crate::engine::simulation) fn next_attempt(
+        &self,
+        (instance, broker): (InstanceId, u16),
+        class: ErrorClass,
+        failures: u32,
+    ) -> Option<(Millis, u32)> {
+        let (noticed, party) = (self.failure_noticed_at(class), Party::Broker(broker));
+        if let Some(count) = self.client(instance, broker).retry_count {
+            return (failures < count).then(|| (noticed + retry_wait(failures), failures + 1));
+        }
+        let back = self.world.down_until(party).max(self.cut_off_until(instance, party));
+        Some((back.unwrap_or(noticed).max(noticed), 1))
+    }
+
+    /// Schedules the next attempt, at the latest for the deadline.
     pub(super) fn repeat_later(
         &mut self,
         number: u32,
@@ -116,6 +138,10 @@ impl Kernel<'_> {
             return false;
         }
         let done = done.filter(|_| is_durable || self.role_of_sent(publish) != ConnectionRole::Begin);
+        let failures = publish.sending.map_or(0, |sending| sending.failures);
+        let Some((again, failures)) = self.next_attempt((publish.instance, publish.broker), class, failures) else {
+            return false;
+        };
         let Some(publish) = self.world.async_publishes.get_mut(&number) else {
             return false;
         };
@@ -129,12 +155,9 @@ impl Kernel<'_> {
         );
         publish.cause = cause;
         if let Some(sending) = &mut publish.sending {
-            (sending.has_failed, sending.done) = (true, sending.done.or(done));
+            (sending.failures, sending.done) = (failures, sending.done.or(done));
         }
-        let party = Party::Broker(broker);
-        let noticed = now + if class == ErrorClass::Timeout { TIMEOUT } else { TRAVEL };
-        let back = self.world.down_until(party).max(self.cut_off_until(instance, party));
-        let leaves_at = back.unwrap_or(now).max(noticed).min(deadline);
+        let leaves_at = again.min(deadline);
         self.postpone(number, leaves_at, leaves_at + TRAVEL);
         let change = ClientChange::WillRepeat;
         self.record_for(instance, cause, EventKind::Client { broker, change });

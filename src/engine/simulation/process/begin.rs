@@ -94,6 +94,7 @@ impl Kernel<'_> {
             collects_until: 0,
             entries: Vec::new(),
             entries_since: None,
+            failed_attempts: 0,
             in_line: false,
             fetched: Fifo::new(),
             position: None,

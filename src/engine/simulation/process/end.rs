@@ -84,6 +84,11 @@ impl Kernel<'_> {
         }
         let (stamp, mut events) = (self.stamp_of_last(), Vec::new());
         for &(queue, delivery) in deliveries {
+            if !self.program.settings.queue(queue).nacks_uncounted
+                || self.world.broker.queue(queue).held(delivery).is_some()
+            {
+                self.note_counted_return(id, queue);
+            }
             let broker = &mut self.world.broker;
             broker.fail(&self.program.queues, queue, delivery, stamp, &mut events);
         }
@@ -96,6 +101,16 @@ impl Kernel<'_> {
             task.gave_back |= returns;
         }
         self.abandon_batch(id);
+    }
+
+    /// A pass has returned a message, and that is an attempt. If the product limits those, the next one follows without a backoff.
+    pub(in crate::engine::simulation) fn note_counted_return(&mut self, id: TaskId, queue: u16) {
+        let receiver = self.world.tasks.get(&id).and_then(|task| task.receiver).unwrap_or(id);
+        if self.program.product_counts_deliveries(queue)
+            && let Some(task) = self.world.tasks.get_mut(&receiver)
+        {
+            task.setbacks = 0;
+        }
     }
 
     /// JMS gives back a message by recovering its session. That also returns the prefetched ones, so their order stays.

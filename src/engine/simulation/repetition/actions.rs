@@ -142,7 +142,7 @@ impl Kernel<'_> {
             &EventKind::Delivery {
                 queue,
                 message,
-                deliveries: 2..,
+                deliveries: deliveries @ 2..,
             } => {
                 let stored = self
                     .world
@@ -152,7 +152,9 @@ impl Kernel<'_> {
                     .find(|stored| stored.number == message);
                 let work = stored.map(|stored| RepeatedWork::Delivered(queue, stored.row.clone()));
                 self.world.note_action(signature(&(queue, message)), instance, work);
-                if self.program.queues[usize::from(queue)].rules.attempts.is_some() {
+                if self.program.queues[usize::from(queue)].rules.attempts.is_some()
+                    && self.world.queue(queue).has_counted(message, deliveries - 1)
+                {
                     self.world.note_progress();
                 }
             }

@@ -240,6 +240,12 @@ impl Kernel<'_> {
                 "the party does not understand the request",
             )),
         };
+        if let (Request::Publish { .. } | Request::Transaction { .. }, Some(instance)) =
+            (asked, self.world.instance_of(id))
+            && let Some(Party::Broker(broker)) = program.party_of(asked)
+        {
+            self.note_persistence(instance, broker);
+        }
         if let (Request::Ack(_), Ok(_), Some(receipt), false) = (asked, &answer, receipt, held) {
             self.stop_renewal(id, receipt);
         }
@@ -255,6 +261,9 @@ impl Kernel<'_> {
         {
             let returns = |(queue, _): (u16, u32)| !queues[usize::from(queue)].rules.at_most_once;
             task.gave_back = message.is_some_and(returns);
+            if let Some((queue, _)) = message.filter(|(queue, _)| !program.settings.queue(*queue).nacks_uncounted) {
+                self.note_counted_return(id, queue);
+            }
         }
         if let (Request::Transaction { .. }, Ok(_)) = (asked, &answer) {
             self.stop_renewal_after_ack(id);

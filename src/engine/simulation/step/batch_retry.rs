@@ -2,8 +2,8 @@
 
 use super::super::agenda::AgendaEntry;
 use super::super::kernel::Kernel;
-use super::super::timing::{TIMEOUT, TRAVEL};
-use super::super::trace::{ClientChange, EventKind, Party};
+use super::super::timing::TRAVEL;
+use super::super::trace::{ClientChange, EventKind};
 use super::super::world::{TaskId, TaskState};
 use crate::base::value::Millis;
 use crate::model::expression::ErrorClass;
@@ -39,7 +39,7 @@ impl Kernel<'_> {
     }
 
     /// Records that the client will repeat a request whose first attempt was at `since`, and returns the time of the next attempt.
-    /// `None`: its time is over.
+    /// `None`: its time is over, or its attempts are used up.
     pub(super) fn plan_attempt(
         &mut self,
         id: TaskId,
@@ -48,18 +48,18 @@ impl Kernel<'_> {
         since: Millis,
     ) -> Option<Millis> {
         let task = self.world.tasks.get(&id)?;
-        let (instance, cause) = (task.instance, task.last_event);
+        let (instance, cause, failures) = (task.instance, task.last_event, task.failed_attempts);
         if let Some(ReplyTimeout::After(within)) = task.request.as_ref()?.within {
             time = time.min(within);
         }
-        let (now, party, deadline) = (self.world.now, Party::Broker(broker), since.saturating_add(time));
-        let noticed = now + if class == ErrorClass::Timeout { TIMEOUT } else { TRAVEL };
-        if noticed >= deadline {
+        let deadline = since.saturating_add(time);
+        if self.failure_noticed_at(class) >= deadline {
             return None;
         }
-        let back = self.world.down_until(party).max(self.cut_off_until(instance, party));
+        let (again, failures) = self.next_attempt((instance, broker), class, failures)?;
+        self.world.tasks.get_mut(&id)?.failed_attempts = failures;
         let change = ClientChange::WillRepeat;
         self.record_for(instance, cause, EventKind::Client { broker, change });
-        Some(back.unwrap_or(now).clamp(noticed, deadline))
+        Some(again.min(deadline))
     }
 }

@@ -156,6 +156,7 @@ impl Kernel<'_> {
     }
 
     pub(in crate::engine::simulation) fn answer(&mut self, id: TaskId, answer: StepAnswer, at: Millis) {
+        let (answer, at) = self.as_noticed(id, answer, at);
         let Some(task) = self.world.tasks.get_mut(&id).asserted() else {
             return;
         };
@@ -173,6 +174,7 @@ impl Kernel<'_> {
 
     /// The reply is lost: the caller gets a timeout.
     pub(super) fn answer_with_timeout(&mut self, id: TaskId, failure: Failure) {
+        let is_unconfirmed = self.is_unconfirmed(id);
         let sent_at = self
             .world
             .tasks
@@ -188,7 +190,7 @@ impl Kernel<'_> {
             .and_then(|task| task.request.as_mut())
         {
             sent.unanswered = true;
-            if sent.within.is_some() {
+            if sent.within.is_some() && !is_unconfirmed {
                 // `GiveUp` ends the wait, or nothing does.
                 return self.set_state(id, TaskState::Answered);
             }
@@ -269,7 +271,7 @@ impl Kernel<'_> {
         if task.request.as_ref().is_some_and(|sent| sent.repeats) {
             return self.send_again(id, request);
         }
-        task.state = TaskState::Ready;
+        (task.state, task.failed_attempts) = (TaskState::Ready, 0);
         let (instance, failed_line) = (task.instance, task.failed_line);
         let Some(sent) = task.request.as_ref() else {
             // An expression failed, so no request was sent.

@@ -95,7 +95,8 @@ pub(in crate::engine::simulation) struct Sending {
     /// Until then it is in the memory of its process.
     pub leaves_at: Millis,
     pub arrives_at: Millis,
-    pub has_failed: bool,
+    /// At most 1, unless the client counts its attempts.
+    pub failures: u32,
     /// The broker has executed it, and will recognise the repetition.
     pub done: Option<Executed>,
 }
@@ -113,7 +114,7 @@ impl Sending {
             settings,
             leaves_at,
             arrives_at,
-            has_failed: false,
+            failures: 0,
             done: None,
         })
     }
@@ -122,7 +123,7 @@ impl Sending {
         print.instant(sent_at);
         print.instant(self.leaves_at);
         print.optional(self.settings.retries, Fingerprint::integer);
-        print.flag(self.has_failed);
+        print.number(self.failures);
         print.flag(self.done.is_some());
     }
 }

@@ -49,6 +49,8 @@ pub(in crate::engine::simulation) struct RunningTask {
     pub entries: Vec<BatchEntry>,
     /// Time of the first attempt, while the client waits to repeat `entries`.
     pub entries_since: Option<Millis>,
+    /// Of the current acknowledgement or batch; see `next_attempt`.
+    pub failed_attempts: u32,
     /// A receiver waits at its broker, or a message is on its way to it.
     pub in_line: bool,
     /// Prefetch buffer: messages not yet begun, with the events of their arrival.

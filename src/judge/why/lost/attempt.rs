@@ -8,7 +8,7 @@ use super::super::trace_query::TableAccess;
 use super::LostItem;
 use crate::base::fact::EventId;
 use crate::base::value::{Row, Value};
-use crate::engine::simulation::trace::{DisconnectReason, EventKind, StepOutcome};
+use crate::engine::simulation::trace::{DisconnectReason, EventKind, Party, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::routes::TriggerBlock;
@@ -213,10 +213,18 @@ impl LostItem<'_, '_> {
         made.is_some_and(|made| made < before && pass.steps.contains(&made))
     }
 
-    /// A later step that treated an asynchronous message as sent: an acknowledgement, a deletion, a mark or a stored position.
+    /// A later step that treated an unconfirmed message as sent: an acknowledgement, a deletion, a mark or a stored position.
     fn done_without_waiting(&self, pass: &Pass, step: EventId) -> Option<EventId> {
         let trace = self.trace;
-        matches!(trace.request(step), Some(Request::Publish { asynchronous: true, .. })).then_some(())?;
+        let request @ Request::Publish { asynchronous, .. } = trace.request(step)? else {
+            return None;
+        };
+        let Party::Broker(broker) = trace.program.party_of(request)? else {
+            return None;
+        };
+        if !asynchronous && trace.client(step, broker)?.confirms != Some(false) {
+            return None;
+        }
         let is_buffered = |id: &EventId| matches!(trace.kind(*id), Some(EventKind::Buffered { .. }));
         let buffered = pass.first_step(|id| is_buffered(id) && trace.is_same_step(*id, step));
         let from = buffered.unwrap_or(step);

@@ -110,16 +110,21 @@ impl LostItem<'_, '_> {
             )
     }
 
-    /// A volatile queue lost the message in an outage of its broker.
+    /// An outage of its broker lost the message, because it or its queue was not persistent.
     fn lost_by_broker(&self, message: MessageRef) -> Option<Reason> {
         let (trace, queue) = (self.trace, &self.trace.program.queues[usize::from(message.0)]);
-        if !queue.rules.volatile {
+        let is_transient = trace.trace.last.queue(message.0).is_transient(message.1 as u32);
+        if !queue.rules.volatile && !is_transient {
             return None;
         }
 
         let accepted = trace.message(message)?.0?;
         let down = trace.outage(Party::Broker(queue.broker), accepted, EventId::MAX)?;
-        Some(say!(trace, [down] => why_volatile_queue(place(Relation::Queue(message.0))))?.naming(down))
+        let reason = match queue.rules.volatile {
+            true => say!(trace, [down] => why_volatile_queue(place(Relation::Queue(message.0)))),
+            false => say!(trace, [down] => why_transient_message(place(Relation::Queue(message.0)))),
+        };
+        Some(reason?.naming(down))
     }
 
     /// The acknowledgement of a later message moved the offset of its partition past this one.

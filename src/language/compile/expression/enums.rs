@@ -8,17 +8,8 @@ use crate::model::expression::{Expr, Function, Operator, SqlType};
 use crate::model::sql::EnumType;
 use std::rc::Rc;
 
-/// The position of a label. Without a type the value stays as it is.
-pub fn position(value: Expr, kind: Option<&Rc<EnumType>>) -> Expr {
-    match kind {
-        Some(kind) => Expr::EnumPosition(Box::new(value), Rc::clone(kind)),
-        None => value,
-    }
-}
-
 /// The label at a position. No label has a line break, since no literal has one.
-pub(super) fn label(position: Expr, kind: Option<&Rc<EnumType>>) -> Expr {
-    let Some(kind) = kind else { return position };
+pub(super) fn label(position: Expr, kind: &EnumType) -> Expr {
     let text = |text: &str| Expr::Literal(Value::text(text));
     let from_one = Expr::Binary(
         Operator::Add,

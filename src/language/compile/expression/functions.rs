@@ -3,10 +3,10 @@
 use super::super::signatures::{self, Callee};
 use super::super::symbols::unknown;
 use super::super::types::Type;
-use super::{Aggregates, Compiler, Typed, enums, equality, typed};
+use super::{Aggregates, Compiler, Names, Typed, enums, equality, typed};
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, Ident};
-use crate::language::diagnostics::{NameKind, Problem, Span};
+use crate::language::diagnostics::{Mistake, NameKind, Problem, Span};
 use crate::model::expression::{Aggregate, Expr, Function};
 
 impl Compiler<'_> {
@@ -95,6 +95,8 @@ impl Compiler<'_> {
                 | Function::Concat
                 | Function::Like
                 | Function::ILike
+                | Function::Matches
+                | Function::IMatches
                 | Function::Array
                 | Function::ToArray
                 | Function::ArrayAppend
@@ -132,6 +134,9 @@ impl Compiler<'_> {
                 | Function::NormalUuid
                 | Function::NormalUuids
                 | Function::StoredJson
+                | Function::SmallInt
+                | Function::Float(_)
+                | Function::CollationKey
                 | Function::Fitted,
                 _,
             ) => return self.report(name.span, Problem::NotInSql(format!("{}()", name.text))),
@@ -191,7 +196,13 @@ impl Compiler<'_> {
         self.set_aggregates(Aggregates::Allowed);
         self.aggregated = true;
         let result = match (kind, argument.as_ref().map(|(value, _)| &value.kind)) {
-            (Aggregate::Count, _) | (_, None) | (Aggregate::Sum, Some(Type::Int)) => Type::BigInt,
+            // Their result depends on the order of the rows.
+            (Aggregate::Sum | Aggregate::Average, Some(Type::Float(_))) if matches!(self.names, Names::Program(_)) => {
+                let name = if kind == Aggregate::Sum { "sum" } else { "avg" };
+                let (found, wanted) = (format!("{name}(double precision)"), format!("{name}(…::numeric)"));
+                return self.report(span, Problem::Mistake(Mistake::Nearest { found, wanted }));
+            }
+            (Aggregate::Count, _) | (_, None) | (Aggregate::Sum, Some(Type::Int | Type::SmallInt)) => Type::BigInt,
             (Aggregate::Sum | Aggregate::Average, Some(of)) if of.is_whole() => Type::Numeric,
             (_, Some(of)) => of.clone(),
         };
@@ -207,9 +218,9 @@ impl Compiler<'_> {
             };
             return self.report(*place, problem);
         }
-        let order = result.enum_order().cloned();
-        let argument = argument.map(|(value, _)| Box::new(enums::position(value.expr, order.as_ref())));
-        typed(enums::label(Expr::Aggregate(kind, argument), order.as_ref()), result)
+        let order = self.order_of(&result);
+        let argument = argument.map(|(value, _)| Box::new(order.key(value.expr)));
+        typed(order.value(Expr::Aggregate(kind, argument)), result)
     }
 
     pub fn set_aggregates(&mut self, state: Aggregates) {

@@ -11,7 +11,10 @@ impl Typed {
         match (&self.expr, &self.kind) {
             (Expr::Literal(Value::Text(text)), _) => is_json(text),
             (Expr::Literal(_), _) => false,
-            (Expr::Parameter(_) | Expr::Local(_) | Expr::Memory(_) | Expr::Field(..), Type::Text) => true,
+            (
+                Expr::Parameter(_) | Expr::Local(_) | Expr::Memory(_) | Expr::Field(..),
+                Type::Text | Type::Collated(_),
+            ) => true,
             _ => self.kind == Type::Json || self.is_untyped(),
         }
     }

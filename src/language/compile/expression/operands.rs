@@ -2,38 +2,19 @@
 
 use super::super::operators::{self};
 use super::super::types::Type;
-use super::{Compiler, Typed, arrays, enums, equality, json, typed};
+use super::{Compiler, Typed, arrays, equality, json, numbers, typed};
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, ExpressionKind, TypeDetail};
 use crate::language::diagnostics::{Problem, Span};
-use crate::model::expression::{Expr, Operator, SqlType};
+use crate::model::expression::{Expr, FloatStep, Function, Operator, SqlType};
 
-/// A sort key: JSON, `citext` and the values of an enum have the order of their type.
-pub fn in_order_of(key: Typed) -> Expr {
-    match key.kind {
-        Type::Json => json::sort_key(key.expr),
-        Type::CaseFree => equality::comparable(key),
-        _ => enums::position(key.expr, key.kind.enum_order()),
-    }
-}
-
-fn in_common_order(left: &Typed, right: &Typed) -> (Expr, Expr) {
-    let operands = [left.expr.clone(), right.expr.clone()];
-    if json::are_json(left, right) {
-        return operands.map(json::sort_key).into();
-    }
-    let kind = left.kind.enum_type().or(right.kind.enum_type());
-    let kind = kind.or_else(|| enums::common_order([left, right].into_iter()));
-    operands.map(|operand| enums::position(operand, kind)).into()
-}
-
-/// True for an operand of SQL with 32 bits. A variable of the program counts as a `bigint`.
+/// True for an operand of SQL with at most 32 bits. A variable of the program counts as a `bigint`.
 fn is_narrow(operand: &Typed) -> bool {
     let mut has_variable = false;
     operand
         .expr
         .visit(&mut |part| has_variable |= matches!(part, Expr::Parameter(_)));
-    operand.kind == Type::Int && !has_variable
+    *operand.kind.general() == Type::Int && !has_variable
 }
 
 /// The parts of `a + b + c + …` that are checked for an overflow by themselves. A cast around each part doubles the nesting.
@@ -75,7 +56,7 @@ impl Compiler<'_> {
     pub(super) fn negation(&mut self, operand: &Expression) -> Typed {
         let value = self.any(operand);
         if !matches!(
-            value.kind,
+            value.kind.general(),
             Type::Int | Type::BigInt | Type::Numeric | Type::Interval | Type::Any | Type::Nothing
         ) {
             let problem = Problem::Operator {
@@ -121,12 +102,19 @@ impl Compiler<'_> {
         if operator == Operator::Concatenate {
             return json::concatenation(a, b);
         }
+        if let Some(width) = numbers::common_width([&mut a, &mut b]).filter(|_| kind.is_number()) {
+            let marked = numbers::step(FloatStep::To(width), b.expr);
+            return typed(
+                Expr::Binary(operator, Box::new(a.expr), Box::new(marked)),
+                Type::Float(width),
+            );
+        }
         if matches!(operator, Operator::Equal | Operator::NotEqual) {
             equality::normalise_all(&mut a, std::slice::from_mut(&mut b));
         } else if operators::is_comparison(operator) {
             equality::spell_alike(&mut a, std::slice::from_mut(&mut b));
             equality::ignore_case(&mut a, std::slice::from_mut(&mut b));
-            (a.expr, b.expr) = in_common_order(&a, &b);
+            (a.expr, b.expr) = self.in_common_order(&a, &b);
         }
         let grows = matches!(operator, Operator::Add | Operator::Subtract | Operator::Multiply);
         if grows && self.sql.is_some() && is_narrow(&a) && is_narrow(&b) {
@@ -135,7 +123,7 @@ impl Compiler<'_> {
                 Box::new(within_chain(a.expr, left, operator)),
                 Box::new(b.expr),
             );
-            return typed(Expr::Cast(Box::new(result), SqlType::Int), kind);
+            return numbers::checked(result, [&a.kind, &b.kind]);
         }
         typed(Expr::Binary(operator, Box::new(a.expr), Box::new(b.expr)), kind)
     }
@@ -156,7 +144,7 @@ impl Compiler<'_> {
             return;
         }
         if !matches!(
-            wanted,
+            wanted.general(),
             Type::Int | Type::BigInt | Type::Numeric | Type::Bool | Type::Interval | Type::Time
         ) {
             return;
@@ -282,6 +270,11 @@ impl Compiler<'_> {
     }
 
     pub(super) fn cast(&mut self, operand: &Expression, kind: SqlType, span: Span) -> Typed {
+        self.cast_to(operand, kind, kind.into(), span)
+    }
+
+    /// `exact` is the type of the result, and `kind` that of its values.
+    fn cast_to(&mut self, operand: &Expression, kind: SqlType, exact: Type, span: Span) -> Typed {
         let value = self.any(operand);
         if !operators::can_cast(&value.kind, kind) {
             let problem = Problem::Operator {
@@ -291,7 +284,7 @@ impl Compiler<'_> {
             };
             return self.report(span, problem);
         }
-        typed(Expr::Cast(Box::new(value.expr), kind), kind.into())
+        typed(Expr::Cast(Box::new(numbers::leaving_float(value, &exact)), kind), exact)
     }
 
     pub(super) fn detailed_cast(
@@ -301,12 +294,12 @@ impl Compiler<'_> {
         detail: TypeDetail,
         span: Span,
     ) -> Typed {
-        let plain = self.cast(operand, kind, span);
+        let exact = Type::of_detail(detail).unwrap_or(kind.into());
+        let plain = self.cast_to(operand, kind, exact, span);
         match (detail, self.symbols.declared.form(&plain.expr, detail)) {
-            (TypeDetail::Json { .. }, stored) => typed(stored.unwrap_or(plain.expr), Type::Json),
-            (TypeDetail::CaseFree, _) => typed(plain.expr, Type::CaseFree),
+            (TypeDetail::SmallInt, _) => typed(Function::SmallInt.call(vec![plain.expr]), plain.kind),
             (TypeDetail::Uuid, Some(uuid)) => typed(uuid, Type::Uuid),
-            (_, Some(number)) => typed(number, plain.kind),
+            (_, Some(stored)) => typed(stored, plain.kind),
             (_, None) => plain,
         }
     }

@@ -3,12 +3,13 @@
 use super::super::operators;
 use super::super::signatures::{self, Kind, Signature};
 use super::super::types::Type;
-use super::{Compiler, Typed, arrays, enums, in_order_of, json, typed};
+use super::order::ValueOrder;
+use super::{Compiler, Typed, arrays, json, numbers, typed};
 use crate::base::limits;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, Ident};
 use crate::language::diagnostics::{Problem, Span, surely_meant};
-use crate::model::expression::{Expr, Function, Operator, SqlType};
+use crate::model::expression::{Expr, FloatStep, FloatWidth, Function, Operator, SqlType, regex};
 use crate::model::sql::{OrderBy, Window};
 
 impl Compiler<'_> {
@@ -71,8 +72,20 @@ impl Compiler<'_> {
                     .zip(kinds)
                     .map(|(argument, kind)| self.argument(argument, *kind));
                 let (exprs, types): (Vec<Expr>, Vec<Type>) = values.map(|value| (value.expr, value.kind)).unzip();
-                if signature.function == Function::Like && types.first() == Some(&Type::CaseFree) {
-                    return typed(Function::ILike.call(exprs), Type::Bool);
+                let is_case_free = types.first() == Some(&Type::CaseFree);
+                match signature.function {
+                    Function::Like if is_case_free => return typed(Function::ILike.call(exprs), Type::Bool),
+                    Function::Matches => return self.regex_match(exprs, is_case_free, arguments[1].span),
+                    Function::IMatches => return self.regex_match(exprs, true, arguments[1].span),
+                    _ => {}
+                }
+                if usual == Kind::Numeric && types.iter().any(|kind| matches!(kind, Type::Float(_))) {
+                    let result = match signature.function {
+                        Function::Round => Function::Float(FloatStep::Whole),
+                        other => other,
+                    };
+                    let double = numbers::step(FloatStep::To(FloatWidth::Double), result.call(exprs));
+                    return typed(double, Type::Float(FloatWidth::Double));
                 }
                 (
                     exprs,
@@ -84,10 +97,30 @@ impl Compiler<'_> {
             exprs.iter_mut().for_each(json::normalise);
         }
         let is_extreme = matches!(signature.function, Function::Least | Function::Greatest);
-        let order = result.enum_order().filter(|_| is_extreme).cloned();
-        let exprs = exprs.into_iter().map(|expr| enums::position(expr, order.as_ref()));
-        let call = Expr::Call(signature.function, exprs.collect());
-        typed(enums::label(call, order.as_ref()), result)
+        let order = if is_extreme {
+            self.order_of(&result)
+        } else {
+            ValueOrder::AsStored
+        };
+        let keys = exprs.into_iter().map(|expr| order.key(expr));
+        typed(order.value(signature.function.call(keys.collect())), result)
+    }
+
+    /// The pattern must be written out, so that one that cannot be run is known before the run.
+    fn regex_match(&mut self, operands: Vec<Expr>, ignores_case: bool, place: Span) -> Typed {
+        let mut pattern = &operands[1];
+        while let Expr::Cast(inner, SqlType::Text) = pattern {
+            pattern = inner;
+        }
+        let function = match pattern {
+            Expr::Literal(Value::Text(text)) if regex(text, ignores_case).is_none() => {
+                return self.report(place, Problem::NotInSql(format!("~ '{text}'")));
+            }
+            Expr::Literal(_) if ignores_case => Function::IMatches,
+            Expr::Literal(_) => Function::Matches,
+            _ => return self.report(place, Problem::NotInSql("~ EXPRESSION".to_owned())),
+        };
+        typed(function.call(operands), Type::Bool)
     }
 
     fn argument(&mut self, argument: &Expression, kind: Kind) -> Typed {
@@ -174,9 +207,9 @@ impl Compiler<'_> {
                 Problem::NotInSql("row_number() with group by, or outside the items of a select".to_owned()),
             );
         };
-        let partition_by = partition_by.iter().map(|key| in_order_of(self.any(key))).collect();
+        let partition_by = partition_by.iter().map(|key| self.written_key(key)).collect();
         let order_by = order_by.iter().map(|(key, descending)| OrderBy {
-            expr: in_order_of(self.any(key)),
+            expr: self.written_key(key),
             descending: *descending,
         });
         let window = Window {
@@ -195,17 +228,22 @@ impl Compiler<'_> {
         typed(Expr::Column { depth: 0, column }, Type::BigInt)
     }
 
+    fn written_key(&mut self, key: &Expression) -> Expr {
+        let value = self.any(key);
+        self.sort_key(value)
+    }
+
     /// A value assigned to a column of another type that PostgreSQL converts.
     pub(super) fn assigned(value: Typed, kind: SqlType) -> Option<Expr> {
         let converts = matches!(
-            (&value.kind, kind),
+            (value.kind.general(), kind),
             (
                 Type::Int | Type::BigInt | Type::Numeric | Type::Bool | Type::Time | Type::Interval,
                 SqlType::Text
             ) | (Type::Numeric, SqlType::Int | SqlType::BigInt)
                 | (Type::Int | Type::BigInt, SqlType::Numeric)
         );
-        converts.then(|| Expr::Cast(Box::new(value.expr), kind))
+        converts.then(|| Expr::Cast(Box::new(numbers::leaving_float(value, &kind.into())), kind))
     }
 
     /// `current_timestamp` and `localtimestamp`, which are written without parentheses.

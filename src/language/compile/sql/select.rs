@@ -1,6 +1,6 @@
 //! Selects, as statements and as subqueries.
 
-use super::super::expression::{Aggregates, Compiler, ScopeSource, Typed, equality, in_order_of, typed};
+use super::super::expression::{Aggregates, Compiler, ScopeSource, Typed, equality, typed};
 use super::super::operators;
 use super::super::signatures::{self, Callee};
 use super::super::symbols::unknown;
@@ -115,9 +115,12 @@ impl Compiler<'_> {
 
     /// `items` and `shape` are the compiled items of the select.
     pub(super) fn order_by(&mut self, select: &ast::SelectSyntax, items: &Items, shape: &RowShape) -> Vec<OrderBy> {
-        let keys = select.order_by.iter().map(|(key, descending)| OrderBy {
-            expr: in_order_of(item_at(key, items, shape).unwrap_or_else(|| self.order_value(key, &select.items))),
-            descending: *descending,
+        let keys = select.order_by.iter().map(|(key, descending)| {
+            let value = item_at(key, items, shape).unwrap_or_else(|| self.order_value(key, &select.items));
+            OrderBy {
+                expr: self.sort_key(value),
+                descending: *descending,
+            }
         });
         keys.collect()
     }
@@ -366,6 +369,7 @@ pub(super) fn item_name(item: &Expression) -> Name {
         ExpressionKind::Cast(inner, _)
         | ExpressionKind::DetailedCast(inner, ..)
         | ExpressionKind::EnumCast(inner, _)
+        | ExpressionKind::CutText(inner, _)
         | ExpressionKind::ArrayCast(inner, _) => item_name(inner),
         ExpressionKind::CountAll => Name::from("count"),
         ExpressionKind::Call(name, _) => match signatures::function(&name.text) {

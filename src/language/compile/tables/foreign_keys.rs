@@ -72,6 +72,7 @@ pub(super) fn foreign_key(
     Ok(ForeignKey {
         name: key.name_in(&child.name).into(),
         columns: ordered,
+        is_deferred: key.is_deferred,
         parent,
     })
 }

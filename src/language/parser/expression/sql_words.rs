@@ -73,10 +73,26 @@ pub fn quantified(cursor: &mut Cursor<'_>, symbol: &str, left: &Expression) -> P
     not(cursor, negated, found).map(Some)
 }
 
-/// `between`, `like`, `is true`, `is distinct from`, behind their left operand.
+/// Each with its negation. `pg_dump` writes `like` as `~~`.
+const MATCHING_SIGNS: [(&str, &str, Function); 4] = [
+    ("~", "!~", Function::Matches),
+    ("~*", "!~*", Function::IMatches),
+    ("~~", "!~~", Function::Like),
+    ("~~*", "!~~*", Function::ILike),
+];
+
+/// `between`, `like`, `~`, `is true`, `is distinct from`, behind their left operand.
 pub fn comparison(cursor: &mut Cursor<'_>, left: &Expression) -> Parsed<Option<Expression>> {
     let negated = cursor.at_word("not");
     let start = left.span;
+    for (sign, negation, function) in MATCHING_SIGNS {
+        let negated = cursor.sql_symbol(negation);
+        if negated || cursor.sql_symbol(sign) {
+            let pattern = concatenation(cursor)?;
+            let found = builtin(cursor, start, function, vec![left.clone(), pattern])?;
+            return not(cursor, negated, found).map(Some);
+        }
+    }
     let found = if cursor.sql_eat("between") || cursor.sql_eat("not between") {
         let low = concatenation(cursor)?;
         cursor.require("and")?;

@@ -7,7 +7,7 @@ use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::nearest;
 use crate::language::lexer::TokenKind;
 use crate::language::parser::sql_names::qualified;
-use crate::model::expression::{Operator, SqlType};
+use crate::model::expression::{Collation, FloatWidth, Operator, SqlType};
 
 /// A type as it is written.
 pub struct TypeName {
@@ -135,7 +135,12 @@ pub fn type_name(cursor: &mut Cursor<'_>) -> Parsed<TypeName> {
             "citext" => detail = TypeDetail::CaseFree,
             "uuid" => detail = TypeDetail::Uuid,
             "numeric" | "decimal" => detail = precision(cursor).unwrap_or(TypeDetail::Plain),
-            "smallint" | "int2" => limit = Some(TypeLimit::SmallInt),
+            "smallint" | "int2" => (limit, detail) = (Some(TypeLimit::SmallInt), TypeDetail::SmallInt),
+            "real" | "float4" => detail = TypeDetail::Float(FloatWidth::Real),
+            "double precision" | "float" | "float8" => {
+                let is_short = matches!(precision(cursor), Some(TypeDetail::Decimal { digits: ..=24, .. }));
+                detail = TypeDetail::Float(if is_short { FloatWidth::Real } else { FloatWidth::Double });
+            }
             "varchar" | "character varying" | "character" | "char" => {
                 let characters = cursor.peek_second().map(|token| token.kind.clone());
                 if let (true, Some(TokenKind::Int(count))) = (cursor.at_symbol("("), characters) {
@@ -162,6 +167,18 @@ pub fn type_name(cursor: &mut Cursor<'_>) -> Parsed<TypeName> {
         detail,
         enum_type,
         limit,
+    })
+}
+
+/// `collate "C"`, if that comes next. `None` also for `"default"`.
+pub fn collation(cursor: &mut Cursor<'_>) -> Parsed<Option<Collation>> {
+    if !cursor.sql_words("collate") {
+        return Ok(None);
+    }
+    Ok(match &*qualified(cursor)?.name.text.to_ascii_lowercase() {
+        "default" => None,
+        "c" | "c.utf8" | "c.utf-8" | "posix" | "ucs_basic" | "pg_c_utf8" | "pg_unicode_fast" => Some(Collation::Bytes),
+        _ => Some(Collation::Language),
     })
 }
 

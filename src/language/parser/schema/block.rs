@@ -42,6 +42,7 @@ impl Schema {
             enums: schema.enums,
             initial: Vec::from_iter(schema.inserts.into_iter().map(|insert| insert.syntax)),
             sequences: schema.sequences,
+            collation: None,
         };
         (database, errors)
     }

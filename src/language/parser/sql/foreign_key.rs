@@ -3,7 +3,6 @@
 use crate::language::ast::{ForeignKeySyntax, Ident, TableSyntax};
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::parser::sql_names::{columns, qualified};
-use crate::language::parser::unsupported::refused;
 use crate::model::sql::ReferentialAction;
 
 /// After `references`: adds a foreign key of these columns to the table.
@@ -20,6 +19,7 @@ pub(super) fn references(
         parent_columns: Vec::new(),
         on_delete: ReferentialAction::NoAction,
         on_update: ReferentialAction::NoAction,
+        is_deferred: false,
     };
     if cursor.symbol("(") {
         key.parent_columns = columns(cursor)?;
@@ -29,8 +29,8 @@ pub(super) fn references(
             key.on_delete = action(cursor)?;
         } else if cursor.sql_eat("on update") {
             key.on_update = action(cursor)?;
-        } else if cursor.at_word("initially") && cursor.peek_second().is_some_and(|next| next.is_word("deferred")) {
-            return Err(refused(cursor, "initially deferred"));
+        } else if cursor.sql_words("initially deferred") {
+            key.is_deferred = true;
         } else if !WITHOUT_EFFECT.iter().any(|words| cursor.sql_words(words)) {
             table.foreign_keys.push(key);
             return Ok(());

@@ -1,6 +1,6 @@
 //! `alter table`.
 
-use super::table::{addition, column_type, identity, tokens_of_item};
+use super::table::{addition, collate, column_type, identity, tokens_of_item};
 use crate::language::ast::{ColumnChange, Expression, Ident, Identity, ScriptStatement, SequenceOptions, TableChange};
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::TokenClass;
@@ -143,10 +143,8 @@ fn column_change(cursor: &mut Cursor<'_>, column: &Ident) -> Parsed<Option<Colum
 }
 
 fn new_type(cursor: &mut Cursor<'_>, column: &Ident) -> Parsed<ColumnChange> {
-    let (to, limit) = column_type(cursor, column)?;
-    if cursor.sql_words("collate") {
-        qualified(cursor)?;
-    }
+    let (mut to, limit) = column_type(cursor, column)?;
+    collate(cursor, &mut to)?;
     let using = cursor.sql_eat("using").then(|| conversion(cursor));
     Ok(ColumnChange::Type { to, limit, using })
 }

@@ -9,7 +9,7 @@ use crate::language::ast::{
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::{COMPUTED_COLUMN, TokenClass};
 use crate::language::lexer::{Token, TokenKind, tokens};
-use crate::language::parser::expression::{type_name, written_expression};
+use crate::language::parser::expression::{collation, type_name, written_expression};
 use crate::language::parser::once;
 use crate::language::parser::sql_names::{columns, qualified};
 use crate::language::parser::unsupported::refused;
@@ -208,8 +208,8 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
             return Err(refused(cursor, COMPUTED_COLUMN));
         } else if cursor.sql_eat("references") {
             references(cursor, table, constraint, vec![name.clone()])?;
-        } else if cursor.sql_words("collate") {
-            qualified(cursor)?;
+        } else if cursor.at_word("collate") {
+            collate(cursor, &mut column.of_type)?;
         } else if !cursor.eat("null") {
             break;
         }
@@ -218,6 +218,14 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
         column.set_default(default);
     }
     table.columns.push(column);
+    Ok(())
+}
+
+/// Gives a plain text the collation that may come next.
+pub(super) fn collate(cursor: &mut Cursor<'_>, kind: &mut ColumnType) -> Parsed<()> {
+    if let (Some(collation), TypeDetail::Plain) = (collation(cursor)?, kind.detail) {
+        kind.detail = TypeDetail::Collated(collation);
+    }
     Ok(())
 }
 

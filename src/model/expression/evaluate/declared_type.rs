@@ -1,8 +1,8 @@
 //! The form that a declared type gives its values: the spelling of a uuid or of `jsonb`, the decimal places of a number.
 
-use super::{array, first_field, json, number};
+use super::{array, first_field, float, json, number};
 use crate::base::value::Value;
-use crate::model::expression::{Failure, StoredForm};
+use crate::model::expression::{Failure, FloatStep, StoredForm};
 use std::rc::Rc;
 
 /// The usual spelling of a text that PostgreSQL reads as a uuid: it may have capitals, braces, and a hyphen behind any four digits.
@@ -46,6 +46,7 @@ impl StoredForm {
         match (self, value) {
             (StoredForm::Decimal { digits, places }, Value::Numeric(number)) => number::fitted(*number, digits, places),
             (StoredForm::Decimal { .. }, _) => Ok(value.clone()),
+            (StoredForm::Float(width), _) => float::converted(value, FloatStep::To(width)),
             (StoredForm::Uuid, _) => Ok(uuid(value)),
             (StoredForm::Jsonb, _) => Ok(json::as_stored(value)),
         }

@@ -51,6 +51,9 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
         | Function::NormalUuid
         | Function::NormalUuids
         | Function::StoredJson
+        | Function::SmallInt
+        | Function::Float(_)
+        | Function::CollationKey
         | Function::Fitted => super::typed_function::call(function, arguments, scope),
         other => super::sql_function::call(other, arguments, scope),
     }

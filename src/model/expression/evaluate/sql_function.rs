@@ -2,7 +2,7 @@
 
 use super::arguments::{count, no_function, values_of};
 use super::arithmetic::times;
-use super::{array, cast, compare, error, first_field, length, number};
+use super::{array, cast, compare, error, first_field, length, number, regex};
 use crate::base::value::{Decimal, Millis, Value};
 use crate::model::expression::{Expr, Failure, Function, Operator, Scope};
 use md5::{Digest, Md5};
@@ -11,6 +11,9 @@ use std::cmp::Ordering;
 
 /// Steps of a function that takes a lock or a new value.
 const EFFECT_STEPS: u64 = 128;
+
+/// Steps to compile a regular expression.
+const REGEX_STEPS: u64 = 512;
 
 /// PostgreSQL counts microseconds.
 const EPOCH_PLACES: i64 = 6;
@@ -32,7 +35,7 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
             let known = values.iter().filter(|value| **value != Value::Null);
             return Ok(Value::text(known.map(Value::to_string).collect::<String>()));
         }
-        Function::Like | Function::ILike if !values.contains(&Value::Null) => {
+        Function::Like | Function::ILike | Function::Matches | Function::IMatches if !values.contains(&Value::Null) => {
             // The pattern can be tried at every position.
             scope.spend(values.iter().map(length).product::<u64>() / 4)?;
         }
@@ -66,6 +69,12 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
         (Function::Like, [Value::Text(text), Value::Text(pattern)]) => Ok(Value::Bool(like(text, pattern))),
         (Function::ILike, [Value::Text(text), Value::Text(pattern)]) => {
             Ok(Value::Bool(like(&text.to_lowercase(), &pattern.to_lowercase())))
+        }
+        (Function::Matches | Function::IMatches, [Value::Text(text), Value::Text(pattern)]) => {
+            scope.spend(REGEX_STEPS)?;
+            regex(pattern, function == Function::IMatches)
+                .map(|regex| Value::Bool(regex.is_match(text)))
+                .ok_or_else(|| error("invalid regular expression"))
         }
         (Function::ToArray, [Value::Text(text)]) => array::items(text).map(|items| array::text(&items)),
         (Function::ToArray, [Value::List(items)]) => {

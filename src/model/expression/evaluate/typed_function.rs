@@ -1,7 +1,7 @@
-//! Functions for the types that a [`Value`] does not tell apart: JSON, uuids, arrays, and numbers with a scale. They work in SQL and outside it.
+//! Functions for the types that a [`Value`] does not tell apart: JSON, uuids, arrays, and the kinds of numbers. They work in SQL and outside it.
 
 use super::arguments::{no_function, values_of};
-use super::{array, declared_type, field, json, json_order, number};
+use super::{array, collation, declared_type, error, field, float, json, json_order, number};
 use crate::base::value::{Decimal, Name, Value};
 use crate::model::expression::{Expr, Failure, Function, Scope};
 use md5::{Digest, Md5};
@@ -17,6 +17,12 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
         (Function::Fitted, [Value::Numeric(number), Value::Int(digits), Value::Int(places)]) => {
             number::fitted(*number, *digits, *places)
         }
+        (Function::SmallInt, [Value::Int(number)]) if i16::try_from(*number).is_err() => {
+            Err(error("smallint out of range"))
+        }
+        (Function::CollationKey, [Value::Text(text)]) => Ok(collation::sort_key(text)),
+        (Function::SmallInt | Function::CollationKey, [value]) => Ok(value.clone()),
+        (Function::Float(step), [number]) => float::converted(number, step),
         (Function::StoredJson, [document]) => Ok(json::as_stored(document)),
         (Function::NormalUuid, [uuid]) => Ok(declared_type::uuid(uuid)),
         (Function::NormalUuids, [uuids]) => declared_type::uuids(uuids),

@@ -18,10 +18,13 @@ const SETTINGS: &[(&str, Convert)] = &[
     ("compared", flag),
     ("client batch", count),
     ("client prefetch", count),
+    ("client transient", flag),
+    ("client unconfirmed", flag),
     ("dedupe instead", dedupe),
     ("drops exhausted", flag),
     ("heartbeat", time),
     ("partial publish", flag),
+    ("share groups", flag),
     ("two phase", flag),
     ("unroutable", |value| {
         variant("Unroutable", value, &["refused", "confirmed"])

@@ -8,6 +8,9 @@ use crate::model::program::product::Clause;
 /// The word for a time limit or interval that does not apply.
 pub(crate) const OFF: &str = "off";
 
+/// A client that counts its attempts waits 5 s for a reply, and then up to 20 s.
+const COUNTED_ATTEMPT_MAX: Millis = 25_000;
+
 #[derive(Debug)]
 pub(crate) struct Setting {
     /// Its words are [`Clause::text`].
@@ -23,6 +26,8 @@ pub(crate) enum Form {
     Choice(&'static str, &'static str),
     Time,
     TimeOrOff,
+    /// Also `2 times`.
+    TimeCountOrOff,
     /// `to QUEUE` or `dropped`.
     Destination,
 }
@@ -40,6 +45,7 @@ pub(crate) struct SettingValue {
     /// The second word of a choice.
     pub is_other: bool,
     pub time: Option<Millis>,
+    pub count: Option<u32>,
     pub queue: Option<u16>,
 }
 
@@ -103,8 +109,21 @@ pub(crate) static SETTINGS: &[Setting] = &[
     },
     Setting {
         clause: Clause::Retries,
-        form: Form::TimeOrOff,
-        scope: SettingScope::Client(|client, value| client.retries = value.time),
+        form: Form::TimeCountOrOff,
+        scope: SettingScope::Client(|client, value| {
+            let longest = value.count.map(|count| Millis::from(count + 1) * COUNTED_ATTEMPT_MAX);
+            (client.retries, client.retry_count) = (value.time.or(longest), value.count);
+        }),
+    },
+    Setting {
+        clause: Clause::Confirms,
+        form: Form::Choice("on", OFF),
+        scope: SettingScope::Client(|client, value| client.confirms = Some(!value.is_other)),
+    },
+    Setting {
+        clause: Clause::Persistence,
+        form: Form::Choice("on", OFF),
+        scope: SettingScope::Client(|client, value| client.persistence = Some(!value.is_other)),
     },
     Setting {
         clause: Clause::Idempotence,
@@ -132,6 +151,7 @@ impl Setting {
         SettingValue {
             is_other: matches!(self.form, Form::Choice(_, other) if other == words),
             time,
+            count: words.strip_suffix(" times").and_then(|count| count.parse().ok()),
             queue: None,
         }
     }

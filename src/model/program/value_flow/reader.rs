@@ -504,6 +504,9 @@ impl<'p> Reader<'p> {
         match expr {
             Expr::Parameter(slot) => self.parameters.get(usize::from(*slot)).unwrap_or(expr),
             Expr::Cast(inner, _) => self.unwrapped(inner),
+            Expr::Call(Function::SmallInt | Function::Float(_), number) if let [inner] = &number[..] => {
+                self.unwrapped(inner)
+            }
             Expr::Call(Function::Coalesce, values) if matches!(values[..], [_, Expr::Literal(_)]) => {
                 self.unwrapped(&values[0])
             }
@@ -590,9 +593,9 @@ impl<'p> Reader<'p> {
 }
 
 fn is_test(function: Function) -> bool {
-    use Function::{AdvisoryLock, ILike, Like, NullIf, StartsWith, VisibleInSnapshot};
+    use Function::{AdvisoryLock, ILike, IMatches, Like, Matches, NullIf, StartsWith, VisibleInSnapshot};
     matches!(
         function,
-        Like | ILike | NullIf | StartsWith | VisibleInSnapshot | AdvisoryLock(_)
+        Like | ILike | Matches | IMatches | NullIf | StartsWith | VisibleInSnapshot | AdvisoryLock(_)
     )
 }

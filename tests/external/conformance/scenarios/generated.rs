@@ -40,7 +40,7 @@ fn write(grammar: &Grammar, seed: u64, system: &str, clock: &str) -> String {
     let mut writer = Writer::new(grammar, seed);
     writer.set("product", system);
     writer.set("clock", clock);
-    let mut text = writer.write("scenario");
+    let mut text = super::written::with_system(&writer.write("scenario"), "b", system);
     for _ in 0..1 + writer.random.below(2) {
         let trace = run(&text).unwrap_or_else(|| panic!("the program is invalid or endless:\n{text}"));
         let is_step = |visit: &&StepOccurrence| visit.injectable != Injectable::Answer;

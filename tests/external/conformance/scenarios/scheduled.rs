@@ -61,6 +61,7 @@ fn play(servers: &Servers, attempt: &Attempt<'_>) -> Result<ObservedWorld, Harne
             runtime: servers.runtime.handle().clone(),
             text: written.text.clone(),
             system: servers.system,
+            is_quorum: cell.system == QUORUM,
             defaults: servers.defaults,
             prefix: format!("c{}_", RUNS.fetch_add(1, Ordering::Relaxed)),
             postgres: servers.postgres,
@@ -70,7 +71,7 @@ fn play(servers: &Servers, attempt: &Attempt<'_>) -> Result<ObservedWorld, Harne
             spaced_out,
             trace: servers.trace,
         };
-        let real = run_on_servers(context, &written.program, attempt.faults, cell.system == QUORUM);
+        let real = run_on_servers(context, &written.program, attempt.faults);
         if servers.trace {
             println!("{} {} took {:?}", cell.id, cell.name(), start.elapsed());
         }
@@ -93,7 +94,6 @@ fn run_on_servers(
     context: CellContext<'_>,
     program: &Rc<Program>,
     faults: &[Fault],
-    quorum: bool,
 ) -> Result<ObservedWorld, HarnessError> {
     let prefix = context.prefix.trim_end_matches('_');
     let admin =
@@ -101,9 +101,14 @@ fn run_on_servers(
             HarnessError::new(std::error::Error::source(&error).map_or_else(|| error.to_string(), ToString::to_string))
         })?;
     let queues = match context.system {
-        "rabbitmq" => {
-            Rabbit::new(&context.runtime, context.broker, &context.prefix, program, quorum).map(Queues::Rabbit)
-        }
+        "rabbitmq" => Rabbit::new(
+            &context.runtime,
+            context.broker,
+            &context.prefix,
+            program,
+            context.is_quorum,
+        )
+        .map(Queues::Rabbit),
         "nats" => {
             let ports = (context.broker, context.monitoring);
             CoreNats::new(&context.runtime, ports, &context.prefix, program).map(Queues::CoreNats)

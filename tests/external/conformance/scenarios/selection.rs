@@ -17,7 +17,6 @@ use crashpoint::engine::simulation::{
 };
 use crashpoint::judge::describe;
 use crashpoint::language;
-use crashpoint::language::edit::set_product;
 use crashpoint::model::program::product::Clause;
 use crashpoint::model::program::{Fault, Program, Scenario};
 use std::collections::BTreeMap;
@@ -269,7 +268,7 @@ fn text_for_system(
             Some(product) if product.name != system => {
                 return Err(format!("the scenario is about {}", product.title));
             }
-            _ => text = set_product(&text, &broker.name, Some(system)).unwrap_or(text),
+            _ => text = super::written::with_system(&text, &broker.name, system),
         }
     }
     let scenario = parsed(&text)?;

@@ -136,7 +136,15 @@ fn unsupported_setting(program: &Program) -> Option<&'static str> {
         return Some("the harness sets no setting of a queue but `overflow`");
     }
     let mut clients = settings.clients.iter().flatten();
-    let is_set = clients.any(|client| *client != ClientSettings::default());
+    let is_set = clients.any(|client| {
+        // The clients of the harness have confirms and persistence.
+        let [confirms, persistence] = [client.confirms, client.persistence].map(|stated| stated.filter(|is_on| !is_on));
+        ClientSettings {
+            confirms,
+            persistence,
+            ..*client
+        } != ClientSettings::default()
+    });
     is_set.then_some("the clients of the harness have no settings")
 }
 

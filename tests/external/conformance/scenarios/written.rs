@@ -2,8 +2,10 @@
 //!
 //! No rule of a product file may reach a server. Otherwise a wrong rule would be set up there, and agree.
 
+use super::systems::QUORUM;
 use crashpoint::base::value::Millis;
-use crashpoint::language::{self, edit::set_product};
+use crashpoint::language::outline::{Outline, Words};
+use crashpoint::language::{self, product_choice::set_product};
 use crashpoint::model::program::{Dedupe, Program, StaleHandle};
 use std::rc::Rc;
 
@@ -30,6 +32,21 @@ fn with_default_overflow(line: &str) -> String {
         true => line.replacen(" capacity ", " overflow drops oldest capacity ", 1),
         false => line.to_owned(),
     }
+}
+
+/// The text as this system plays it. The servers that can be installed are older than RabbitMQ 4.3, so a quorum queue counts each `nack`.
+pub fn with_system(text: &str, broker: &str, system: &str) -> String {
+    let text = set_product(text, broker, Some(system)).unwrap_or_else(|| text.to_owned());
+    if system != QUORUM {
+        return text;
+    }
+    let outline = Outline::new(&text);
+    let queues = outline.declared("broker").flat_map(|broker| &broker.children);
+    let open = queues.filter(|line| line.is("queue") && !line.words.has("nacks"));
+    outline.spliced(
+        open.map(|line| outline.appended(&line.words, " nacks counted"))
+            .collect(),
+    )
 }
 
 impl Written {

@@ -28,6 +28,7 @@ impl Findings {
             ..self.bare_offer(&design.candidate, design.count, design.outcomes.clone())
         };
         self.add_declared_features(&mut offer, &design.candidate);
+        offer.state_safeguards(&design.candidate);
         offer
     }
 

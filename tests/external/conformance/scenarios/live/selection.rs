@@ -9,7 +9,7 @@ use crate::options::Options;
 use crashpoint::base::value::Millis;
 use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{self, EVENTS_MAX};
-use crashpoint::language::{self, edit::set_product};
+use crashpoint::language::{self};
 use crashpoint::model::program::{Fault, Scenario, product};
 
 /// Presets whose broker has the product's name, but no `like`.
@@ -84,7 +84,7 @@ fn playable(source: &ScenarioSource, system: &str, options: &Options) -> Result<
     let parsed = |text: &str| language::parse(text).map_err(|_| "the scenario text is invalid".to_string());
     let mut text = source.text.clone();
     for broker in &parsed(&source.text)?.program.brokers {
-        text = set_product(&text, &broker.name, Some(system)).unwrap_or(text);
+        text = crate::scenarios::written::with_system(&text, &broker.name, system);
     }
     let scenario = parsed(&text)?;
     let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();

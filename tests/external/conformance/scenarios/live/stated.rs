@@ -25,6 +25,8 @@ const WITH_VALUE: [&str; 14] = [
     "auto commit",
 ];
 const WITHOUT_VALUE: [&str; 2] = ["drop", "grouped"];
+/// Settings that its clients and servers have anyway.
+const ALWAYS: [&str; 3] = ["confirms on", "persistence on", "nacks counted"];
 
 #[derive(Clone, Debug, Default)]
 pub struct Stated {
@@ -58,6 +60,10 @@ fn settings(mut words: &[&str]) -> Result<Settings, String> {
     let mut found = Settings::new();
     while let Some(first) = words.first() {
         let begins = |name: &&str| words.starts_with(&name.split(' ').collect::<Vec<_>>());
+        if ALWAYS.iter().any(begins) {
+            words = &words[2..];
+            continue;
+        }
         let name = WITH_VALUE.into_iter().chain(WITHOUT_VALUE).find(begins);
         let name = name.ok_or(format!("the harness does not set `{first}`"))?;
         words = &words[name.split(' ').count()..];

@@ -90,9 +90,13 @@ impl Process {
 
     /// Asks the library for messages whenever a handler is free.
     async fn receive(self: Rc<Self>, trigger: u16, client: Rc<Client>, handlers: u32) {
-        let TriggerKind::Receive { message: slot, .. } = self.code().triggers[usize::from(trigger)].kind else {
+        let TriggerKind::Receive {
+            message: slot, queue, ..
+        } = self.code().triggers[usize::from(trigger)].kind
+        else {
             return;
         };
+        let is_limited = self.stage.program.queues[usize::from(queue)].rules.attempts.is_some();
         let intake = self.stage.program.settings.intake(self.service as u16, trigger);
         let free = Arc::new(Semaphore::new(handlers as usize));
         let setbacks = Rc::new(Cell::new(0));
@@ -112,7 +116,7 @@ impl Process {
             pass.tags = deliveries.iter().map(|delivery| delivery.tag).collect();
             let (stage, setbacks) = (Rc::clone(&self.stage), Rc::clone(&setbacks));
             self.spawn(async move {
-                let gave_back = pass.run(vec![(slot, value)]).await;
+                let gave_back = pass.run(vec![(slot, value)]).await && !is_limited;
                 setbacks.set(if gave_back { setbacks.get() + 1 } else { 0 });
                 if gave_back {
                     stage.run.clock.sleep(backoff(setbacks.get())).await;

@@ -65,6 +65,7 @@ pub struct CellContext<'m> {
     pub runtime: Handle,
     pub text: String,
     pub system: &'static str,
+    pub is_quorum: bool,
     pub defaults: ServerDefaults,
     /// Prefix of all names of this cell.
     pub prefix: String,

@@ -210,7 +210,9 @@ impl Scheduler<'_> {
     ) -> Result<(), HarnessError> {
         let now = self.now;
         match self.trigger(instance, trigger).clone() {
-            TriggerKind::Receive { .. } => {
+            TriggerKind::Receive { queue, .. } => {
+                let is_limited =
+                    self.context.is_quorum || self.program.queues[usize::from(queue)].rules.attempts.is_some();
                 let mut wait = TRAVEL;
                 if let Some(task) = self.tasks.get_mut(&id) {
                     task.state = TaskState::Idle;
@@ -219,7 +221,7 @@ impl Scheduler<'_> {
                     task.settles_at_commit = None;
                     task.deliveries.clear();
                     task.sent = None;
-                    task.setbacks = match std::mem::take(&mut task.gave_back) {
+                    task.setbacks = match std::mem::take(&mut task.gave_back) && !is_limited {
                         true => task.setbacks + 1,
                         false => 0,
                     };
