@@ -325,6 +325,8 @@ pub enum FloatStep {
     Whole,
     /// Keeps the digits that this width is sure of.
     AsNumeric(FloatWidth),
+    /// A number that is very small, or has more digits than those, gets an exponent.
+    AsText(FloatWidth),
 }
 
 /// The order of texts.

@@ -27,6 +27,7 @@ pub(super) fn leaving_float(value: Typed, target: &Type) -> Expr {
     match (&value.kind, target) {
         (Type::Float(FloatWidth::Real), Type::Float(FloatWidth::Double)) => step(FloatStep::RealAsDouble, value.expr),
         (Type::Float(width), Type::Numeric) => step(FloatStep::AsNumeric(*width), value.expr),
+        (Type::Float(width), Type::Text) => step(FloatStep::AsText(*width), value.expr),
         (Type::Float(_), _) if target.is_whole() => step(FloatStep::Whole, value.expr),
         _ => value.expr,
     }

@@ -15,15 +15,25 @@ pub(super) fn converted(value: &Value, step: FloatStep) -> Result<Value, Failure
         FloatStep::RealAsDouble => shortest(binary(number, FloatWidth::Real), FloatWidth::Double),
         FloatStep::Whole => number::value(number::to_places(number, 0, RoundingStrategy::MidpointNearestEven)),
         FloatStep::AsNumeric(width) => {
-            let digits = if width == FloatWidth::Real { 6 } else { 15 };
-            number::value(
-                number
-                    .round_sf(digits)
-                    .or(Some(number))
-                    .map(|number| number.normalize()),
-            )
+            let rounded = number.round_sf(sure_digits(width)).unwrap_or(number);
+            number::value(Some(rounded.normalize()))
         }
+        FloatStep::AsText(width) => Ok(Value::text(
+            with_exponent(number, width).unwrap_or_else(|| number.to_string()),
+        )),
     }
+}
+
+fn sure_digits(width: FloatWidth) -> u32 {
+    if width == FloatWidth::Real { 6 } else { 15 }
+}
+
+/// `1.5e+07`. `None` for a number that PostgreSQL writes out.
+fn with_exponent(number: Decimal, width: FloatWidth) -> Option<String> {
+    let written = format!("{:e}", binary(number, FloatWidth::Double));
+    let (digits, exponent) = written.split_once('e')?;
+    let exponent: i64 = exponent.parse().ok()?;
+    (!(-4..i64::from(sure_digits(width))).contains(&exponent)).then(|| format!("{digits}e{exponent:+03}"))
 }
 
 /// `None` for `%`, which these types lack, and for operands that are no numbers.

@@ -135,15 +135,11 @@ fn unsupported_setting(program: &Program) -> Option<&'static str> {
     if (0..).zip(&program.queues).any(is_set) {
         return Some("the harness sets no setting of a queue but `overflow`");
     }
-    let mut clients = settings.clients.iter().flatten();
-    let is_set = clients.any(|client| {
+    let is_set = settings.clients.iter().flatten().copied().any(|mut client| {
         // The clients of the harness have confirms and persistence.
-        let [confirms, persistence] = [client.confirms, client.persistence].map(|stated| stated.filter(|is_on| !is_on));
-        ClientSettings {
-            confirms,
-            persistence,
-            ..*client
-        } != ClientSettings::default()
+        client.confirms.take_if(|is_on| *is_on);
+        client.persistence.take_if(|is_on| *is_on);
+        client != ClientSettings::default()
     });
     is_set.then_some("the clients of the harness have no settings")
 }
