@@ -130,6 +130,7 @@ mistake-cached-order = Zeile { $line } sortiert nach `{ $column }`. Mit `cache` 
 mistake-drops-table = Das löscht die Tabelle `{ $table }`, die weiter oben steht. Gehört die Zeile zum Down-Teil einer Migration, lösche diesen Teil.
 mistake-calendar-time = Diese Zeile vergleicht die Uhr mit einer Unix-Zeit, aber ein Lauf hat kein Datum: Er beginnt bei Sekunde 0. Schreibe die Zeit ab dem Start des Laufs, etwa `-3600` für eine Stunde davor und `60` für eine Minute danach.
 mistake-unreadable-check = Crashpoint kann diesen `check` nicht auswerten, und ein Schritt schreibt eine Spalte, die er prüft. Schreibe ihn mit `like`, `in`, `length` oder `~` (mit `[a-z]` statt `\w`). Bestehen ihn alle Werte dieses Szenarios, lösche ihn.
+mistake-unreadable-pattern = Crashpoint kann diesen regulären Ausdruck nicht auswerten. Schreibe ihn als festen Text, ohne Flags, Lookarounds und Rückverweise. Schreibe `[a-zA-Z0-9_]` für `\w`, und beide Formen eines Buchstabens wie `[äÄ]`.
 mistake-no-item-at = `{ $clause } { $position }` bezeichnet keine Spalte dieser Abfrage. Schreibe den Namen einer Spalte.
 mistake-no-sql-clause = Das SQL von Crashpoint hat kein `{ $construct }`. Lass es weg.
 mistake-routine = Das SQL von Crashpoint hat kein `{ $construct }`. Schreibe die Anweisungen in den Dienst, zwischen `begin` und `commit`, an die Stelle, an der sie laufen würden. `crashpoint import` liest den Rest eines solchen Skripts.

@@ -39,7 +39,7 @@ assumed-setting = { $name ->
     [timeout-pt2m] ein Transaktions-Timeout von 2 min
    *[other] { "" }
 }
-product-compared = mit dem echten Server verglichen
+product-compared = größtenteils mit dem echten Server verglichen
 product-documented = laut Dokumentation
 down-part-skipped = Der Down-Teil einer Migration wird übersprungen ({ $lines }): { $statements }. Soll eine Anweisung laufen, verschiebe sie vor den Down-Kommentar.
 down-part-lines = Zeilen { $first } bis { $last }

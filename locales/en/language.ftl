@@ -164,6 +164,7 @@ mistake-cached-order = Line { $line } orders by `{ $column }`. But with `cache` 
 mistake-drops-table = This drops the table `{ $table }`, which stands above. If the line belongs to the Down part of a migration, delete that part.
 mistake-calendar-time = This line compares the clock with a Unix time, but a run has no date: it begins at second 0. Write that time from the start of the run, such as `-3600` for an hour before it and `60` for a minute after it.
 mistake-unreadable-check = Crashpoint cannot evaluate this `check`, and a step writes a column that it tests. Write it with `like`, `in`, `length`, or `~` with `[a-z]` in place of `\w`. If all values of this scenario pass it, delete it.
+mistake-unreadable-pattern = Crashpoint cannot evaluate this regular expression. Write it out in quotes, without flags, look-arounds and back references. Write `[a-zA-Z0-9_]` for `\w`, and both cases of a letter such as `[äÄ]`.
 # Arguments: $clause, $position
 mistake-no-item-at = `{ $clause } { $position }` names no item of this select. Write the name of a column.
 mistake-no-sql-clause = Crashpoint's SQL has no `{ $construct }`. Leave it out.
@@ -185,7 +186,7 @@ mistake-foreign-table = Table `{ $table }` is in database `{ $database }`, and t
 # Arguments: $found, $wanted
 mistake-other-broker = `{ $found }` is not simulated. Leave it out and write the rules yourself, as in `{ $wanted }`.
 # Arguments: $rules, $word
-mistake-share-group = `like kafka` stands for consumer groups, which have no `{ $word }`: for these, leave it out. For a share group, leave out `like kafka` and write the rules yourself, as in `{ $rules }`.
+mistake-share-group = `like kafka` stands for consumer groups, which have no `{ $word }`. Delete it if you use one. For a share group, delete `like kafka` and write the rules yourself, as in `{ $rules }`.
 other-broker-catch = Put the steps of each `receive` into a `try`, also its `ack`, and write just the line `{ $catch }` below it.
 other-broker-differs = { $broker ->
     [pubsub] Its client libraries extend the deadline, so begin each `receive` with `keep m every 5s`. That leaves out that it can deliver again without any failure.
@@ -199,7 +200,7 @@ other-broker-differs = { $broker ->
     [mqtt] That is QoS 0. It leaves out shared subscriptions, and QoS 1 and 2, which keep messages for an absent receiver only in a persistent session.
     [log] Use the partitions and the retention of your stream. That leaves out that a reader without a checkpoint often begins at the end (write `client BROKER starts at end`).
     [redpanda] It has Kafka’s protocol and clients; the rules were compared with Kafka only.
-    [share-group] That leaves out that a record returns at once when its connection ends, and that a new group misses all earlier records.
+    [share-group] Two rules are then missing: a record returns at once when its connection ends, and a new group skips all earlier records.
     [pulsar] An unacknowledged message returns when its connection ends. That leaves out that a new subscription misses all earlier messages.
     [fan-out] Write each target as `queue QUEUE attempts 30 drop order any`, with the attempts of your retry policy. That leaves out that it can deliver twice without any failure.
     [activemq] That is ActiveMQ Classic with persistent messages. Write `prefetch 1000` in each `receive` line. That leaves out its wait of 1 s between attempts. For Artemis write `like artemis`.

@@ -46,7 +46,7 @@ assumed-setting = { $name ->
     [timeout-pt2m] a transaction timeout of 2 min
    *[other] { "" }
 }
-product-compared = compared with the real server
+product-compared = mostly compared with the real server
 product-documented = from the documentation
 # Arguments: $lines, $statements
 down-part-skipped = The Down part of a migration is skipped ({ $lines }): { $statements }. To run a statement, move it above the Down comment.

@@ -23,7 +23,7 @@ const TYPES: [&str; 10] = [
     "bigserial: serial8",
     "smallint: smallint",
     "timestamptz: datetime datetime2 datetimeoffset smalldatetime date",
-    "numeric: double money smallmoney number",
+    "numeric: money smallmoney number",
     "uuid: uniqueidentifier",
     "bytea: blob tinyblob mediumblob longblob binary varbinary image rowversion",
     "text: tinytext mediumtext longtext ntext clob string",
@@ -82,6 +82,7 @@ pub(super) fn column_type(written: &[SqlWord]) -> String {
     match (translation(&TYPES, &name), &*name) {
         (Some(kind), _) => kind.to_owned(),
         _ if words.at("( max )") => "text".to_owned(),
+        (None, "double") => "double precision".to_owned(),
         (None, "nvarchar" | "nchar" | "varchar2") => format!("varchar{}", printed(words.0)),
         (None, _) => {
             let rest = words
@@ -99,7 +100,7 @@ pub(super) fn column_type(written: &[SqlWord]) -> String {
 pub(super) fn is_approximated(written: &[SqlWord]) -> bool {
     written
         .first()
-        .is_some_and(|name| name.is("date double money smallmoney year rowversion"))
+        .is_some_and(|name| name.is("date money smallmoney year rowversion"))
 }
 
 /// A value without the parentheses around all of it, which SQL Server and MySQL write.

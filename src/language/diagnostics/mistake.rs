@@ -140,6 +140,8 @@ pub enum Mistake {
     CalendarTime,
     /// A `check` that cannot be read, on a column that a step writes.
     UnreadableCheck,
+    /// A regular expression that is computed, or that PostgreSQL may read otherwise.
+    UnreadablePattern,
     /// `order by 3` in a select with two items.
     NoItemAt {
         clause: &'static str,
@@ -157,6 +159,7 @@ impl Mistake {
             OtherAlter => texts::mistake_other_alter(language).to_owned(),
             CalendarTime => texts::mistake_calendar_time(language).to_owned(),
             UnreadableCheck => texts::mistake_unreadable_check(language).to_owned(),
+            UnreadablePattern => texts::mistake_unreadable_pattern(language).to_owned(),
             RowsInScript(verb) => texts::mistake_rows_in_script(language, verb),
             ConflictWithDroppedKey => texts::mistake_conflict_with_dropped_key(language).to_owned(),
             GeneratedAlways(column) => texts::mistake_generated_always(language, column),

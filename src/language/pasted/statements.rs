@@ -243,5 +243,8 @@ fn is_slip(problem: &Problem) -> bool {
 
 /// True for an error that no typing mistake explains.
 fn is_missing_feature(problem: &Problem) -> bool {
-    matches!(problem, Problem::NotInSql(_) | Problem::UnknownCharacter('&'))
+    matches!(
+        problem,
+        Problem::NotInSql(_) | Problem::UnknownCharacter('&') | Problem::Mistake(Mistake::UnreadablePattern)
+    )
 }

@@ -186,7 +186,9 @@ fn a_design_on_rabbitmq_fails_until_it_states_what_it_needs() {
 fn a_repair_on_rabbitmq_states_confirms_and_persistence() {
     let dual_write = replaced(&text("rabbitmq-message-in-restart"), "down bus at 10s for 15s\n", "");
     let dual_write = replaced(&dual_write, "promise one", "promise at least one");
-    for design in [text("rabbit-confirms"), dual_write] {
+    let turned_off = replaced(&text("publisher-confirms"), "lose request Relay.publish-orders.1\n", "")
+        .replace("Relay on shop\n", "Relay on shop\n  client bus confirms off\n");
+    for design in [text("rabbit-confirms"), dual_write, turned_off] {
         let (_, repaired, _) = streams(&["repair", "--text=1"], &design);
         assert_eq!(repaired.matches("confirms on persistence on").count(), 1, "{repaired}");
         assert_green(&repaired);
@@ -234,6 +236,14 @@ fn a_lease_on_kafka_waits_in_a_comment_and_a_link_with_one_still_runs() {
     };
     assert!(opened(replaced(&text("kafka-share-group"), " attempts 5 drop", "")).is_ok());
     assert!(opened(text("kafka-share-group")).is_err());
+}
+
+#[test]
+fn the_import_keeps_floating_point_columns() {
+    for kind in ["DOUBLE PRECISION", "double(10,2)"] {
+        let imported = crashpoint::import::tables(&format!("create table t (price {kind});"), false).text;
+        assert!(imported.contains("(price double precision)"), "{imported}");
+    }
 }
 
 #[test]

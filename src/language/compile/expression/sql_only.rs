@@ -8,7 +8,7 @@ use super::{Compiler, Typed, arrays, json, numbers, typed};
 use crate::base::limits;
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, Ident};
-use crate::language::diagnostics::{Problem, Span, surely_meant};
+use crate::language::diagnostics::{Mistake, Problem, Span, surely_meant};
 use crate::model::expression::{Expr, FloatStep, FloatWidth, Function, Operator, SqlType, regex};
 use crate::model::sql::{OrderBy, Window};
 
@@ -112,13 +112,17 @@ impl Compiler<'_> {
         while let Expr::Cast(inner, SqlType::Text) = pattern {
             pattern = inner;
         }
-        let function = match pattern {
-            Expr::Literal(Value::Text(text)) if regex(text, ignores_case).is_none() => {
-                return self.report(place, Problem::NotInSql(format!("~ '{text}'")));
-            }
-            Expr::Literal(_) if ignores_case => Function::IMatches,
-            Expr::Literal(_) => Function::Matches,
-            _ => return self.report(place, Problem::NotInSql("~ EXPRESSION".to_owned())),
+        let is_readable = match pattern {
+            Expr::Literal(Value::Text(text)) => regex(text, ignores_case).is_some(),
+            other => matches!(other, Expr::Literal(Value::Null)),
+        };
+        if !is_readable {
+            return self.report(place, Problem::Mistake(Mistake::UnreadablePattern));
+        }
+        let function = if ignores_case {
+            Function::IMatches
+        } else {
+            Function::Matches
         };
         typed(function.call(operands), Type::Bool)
     }
