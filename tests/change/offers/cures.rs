@@ -43,7 +43,7 @@ fn idle_polls_do_not_use_up_the_search() {
 #[ignore = "slow: make test-all"]
 fn the_cure_of_the_report_comes_first() {
     for (name, edits) in [
-        ("error-then-ack", &["raise-error"][..]),
+        ("error-then-ack", &["raise-error", "safe-publish"][..]),
         ("early-inbox", &["one-transaction"]),
         ("generated-id", &["outbox"]),
         ("group-by-key", &["group-by-key"]),

@@ -95,7 +95,7 @@ fn a_relay_that_makes_ids_takes_the_key_of_its_row() {
 #[ignore = "slow: make test-all"]
 fn an_inbox_in_another_database_moves_into_the_transaction_of_the_work() {
     let offer = first(&text("inbox-in-another-database"));
-    assert_eq!(named(&offer), "repair one-transaction");
+    assert_eq!(named(&offer), "repair one-transaction + safe-publish");
     assert!(
         offer
             .text

@@ -58,7 +58,7 @@ fn a_saga_gets_one_of_each_for_a_database() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn a_handler_that_needs_nothing_stays_as_it_is() {
-    let text = repaired(&textbook_input("grace-period"), "repair outbox + inbox");
+    let text = repaired(&textbook_input("grace-period"), "repair outbox + inbox + safe-publish");
     assert_eq!(counts(&text), [1, 1, 1]);
     assert_has(
         &text,

@@ -21,7 +21,9 @@ fn without_its_veto_a_fixture_gets_the_harmful_offer() {
         let usual = offers(&text(name));
         let mut further = without_rule(veto, || offers(&text(name)));
         further.retain(|offer| usual.iter().all(|known| known.text != offer.text));
-        if further.iter().all(|offer| offer.name(Language::En) != harmful) {
+        // On RabbitMQ, each offer that holds also states these.
+        let name = |offer: &Offer| offer.name(Language::En).replace(" + confirms and persistence", "");
+        if further.iter().all(|offer| name(offer) != harmful) {
             idle.push(veto);
         }
     }
