@@ -149,6 +149,7 @@ fn every_reason_is_reached() {
         include_str!("../../fixtures/offers/inclusive-cursor-fills-page.crash"),
         include_str!("../../fixtures/offers/cursor-ties-at-limit.crash"),
         include_str!("../../fixtures/offers/nack-until-dropped.crash"),
+        include_str!("../../fixtures/brokers/rabbitmq-without-persistence.crash"),
         include_str!("../../fixtures/offers/rejected-without-dead-queue.crash"),
         include_str!("../../fixtures/offers/paused-worker-writes-last.crash"),
         include_str!("../../fixtures/offers/requeue-breaks-index.crash"),
