@@ -106,7 +106,7 @@ fn rules_are_sentences_with_pages_in_both_languages() {
     let broker = only(&model);
     assert_eq!(broker.label, "Broker-Regeln von sqs");
     let summary = format!(
-        "{} Regeln von RabbitMQ (mit dem echten Server verglichen)",
+        "{} Regeln von RabbitMQ (größtenteils mit dem echten Server verglichen)",
         broker.rules.len()
     );
     assert_eq!(broker.summary, summary);
