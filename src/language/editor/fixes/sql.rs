@@ -5,7 +5,7 @@ use crate::language::diagnostics::{COMPUTED_COLUMN, Fix, Mistake, Problem};
 use std::ops::Range;
 
 /// Clauses of a column or table.
-const CLAUSES: &str = "partition inherits initially_deferred";
+const CLAUSES: &str = "partition inherits";
 
 /// Entries of the list of columns.
 const ENTRIES: &str = "exclude";
