@@ -7,10 +7,11 @@ use super::outline::{Block, Outline, Splice, Words};
 use crate::model::program::product::Clause;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Party, Program, Request};
+use std::ops::Range;
 
 pub(crate) const SAFEGUARDS: [Clause; 2] = [Clause::Confirms, Clause::Persistence];
 
-/// The text with this value for each of these safeguards that it leaves to a client which lacks it. `None` if there is none.
+/// Adds each missing safeguard to the `client` lines, with `value` (`on` or `off`). Returns `None` if no safeguard is missing.
 pub(crate) fn stated(text: &str, program: &Program, safeguards: &[Clause], value: &str) -> Option<String> {
     if program.brokers.iter().all(|broker| broker.product.is_none()) {
         return None;
@@ -19,10 +20,10 @@ pub(crate) fn stated(text: &str, program: &Program, safeguards: &[Clause], value
     let mut splices = Vec::new();
     for (service, block) in (0..).zip(outline.declared("service")) {
         for (broker, schema) in (0..).zip(&program.brokers) {
-            let open = safeguards
+            let missing = safeguards
                 .iter()
-                .filter(|clause| is_open(program, service, broker, **clause));
-            let words = String::from_iter(open.map(|clause| format!(" {} {value}", clause.text())));
+                .filter(|clause| is_missing(program, service, broker, **clause));
+            let words = String::from_iter(missing.map(|clause| format!(" {} {value}", clause.text())));
             if !words.is_empty() {
                 splices.extend(added_to_client(&outline, block, &schema.name, &words));
             }
@@ -38,8 +39,7 @@ pub(super) fn removed(outline: &Outline<'_>, broker: &str) -> Vec<Splice> {
         .declared("service")
         .flat_map(|service| client_lines(service, broker))
     {
-        let stated = SAFEGUARDS.map(|clause| line.words.locate(&format!("{} on", clause.text())));
-        let stated = Vec::from_iter(stated.into_iter().flatten());
+        let stated = Vec::from_iter(set_to(line, "on"));
         match line.words.len() == 2 + 2 * stated.len() {
             true => splices.push((outline.lines(line), String::new())),
             false => splices.extend(stated.into_iter().map(|words| outline.removed(&line.words[words]))),
@@ -48,38 +48,66 @@ pub(super) fn removed(outline: &Outline<'_>, broker: &str) -> Vec<Splice> {
     splices
 }
 
-fn is_open(program: &Program, service: u16, broker: u16, safeguard: Clause) -> bool {
+/// Turns on the safeguards that `client` lines turn off.
+pub(crate) fn turned_on(outline: &Outline<'_>) -> Vec<Splice> {
+    let mut splices = Vec::new();
+    for line in outline.members("service", "client") {
+        for words in set_to(line, "off") {
+            splices.push((line.words[words.end - 1].span(), "on".to_owned()));
+        }
+    }
+    splices
+}
+
+/// The words of each safeguard that a `client` line sets to `value`.
+fn set_to(line: &Block<'_>, value: &str) -> impl Iterator<Item = Range<usize>> {
+    let found = SAFEGUARDS.map(|clause| line.words.locate(&format!("{} {value}", clause.text())));
+    found.into_iter().flatten()
+}
+
+/// True if the service publishes to the broker, its client lacks the safeguard by default, and the text does not set it.
+fn is_missing(program: &Program, service: u16, broker: u16, safeguard: Clause) -> bool {
     let Some(product) = program.brokers[usize::from(broker)].product else {
         return false;
     };
     let client = program.settings.client(service, broker);
     let mut blocks = TriggerBlock::all(program).filter(|block| block.service == service);
-    blocks.any(|block| {
-        let all = block.steps(program).map(|(.., request)| request);
-        let requests = Vec::from_iter(all.filter(|request| program.party_of(request) == Some(Party::Broker(broker))));
-        let has = |is_it: fn(&Request) -> bool| requests.iter().copied().any(is_it);
-        if safeguard == Clause::Persistence {
-            return product.client().transient
-                && client.persistence.is_none()
-                && has(|request| matches!(request, Request::Publish { .. }));
-        }
-        // `async` says by itself whether it is confirmed, and a transaction has its commit.
-        product.client().unconfirmed
-            && client.confirms.is_none()
-            && has(|request| {
-                matches!(
-                    request,
-                    Request::Publish {
-                        asynchronous: false,
-                        ..
-                    }
-                )
-            })
-            && !has(|request| matches!(request, Request::Transaction { .. }))
-    })
+    if safeguard == Clause::Persistence {
+        return product.client().transient
+            && client.persistence.is_none()
+            && blocks.any(|block| publishes(&requests_to(program, block, broker)));
+    }
+    product.client().unconfirmed
+        && client.confirms.is_none()
+        && blocks.any(|block| needs_confirms(&requests_to(program, block, broker)))
 }
 
-fn client_lines<'b, 't>(service: &'b Block<'t>, broker: &str) -> impl Iterator<Item = &'b Block<'t>> {
+fn requests_to<'p>(program: &'p Program, block: TriggerBlock, broker: u16) -> Vec<&'p Request> {
+    let all = block.steps(program).map(|(.., request)| request);
+    Vec::from_iter(all.filter(|request| program.party_of(request) == Some(Party::Broker(broker))))
+}
+
+fn publishes(requests: &[&Request]) -> bool {
+    requests
+        .iter()
+        .any(|request| matches!(request, Request::Publish { .. }))
+}
+
+/// `async` says by itself whether it is confirmed, and a transaction has its commit.
+fn needs_confirms(requests: &[&Request]) -> bool {
+    let mut has_synchronous_publish = false;
+    for request in requests {
+        match request {
+            Request::Transaction { .. } => return false,
+            Request::Publish { asynchronous, .. } => has_synchronous_publish |= !asynchronous,
+            _ => {}
+        }
+    }
+    has_synchronous_publish
+}
+
+/// The `client` lines of a service about a broker.
+pub(crate) fn client_lines<'b, 't>(service: &'b Block<'t>, broker: &str) -> impl Iterator<Item = &'b Block<'t>> {
     let lines = service.children.iter();
     lines.filter(move |line| line.is("client") && line.name() == broker)
 }

@@ -8,8 +8,10 @@ use crate::model::program::QueueSchema;
 impl Broker {
     /// True if the message has had all the deliveries that its queue allows.
     pub(super) fn has_no_attempt_left(&self, schemas: &[QueueSchema], queue: u16, message: &Message) -> bool {
-        let uncounted = self.queue(queue).uncounted.get(&message.number).map(|own| own.count);
-        let counted = message.deliveries.saturating_sub(uncounted.unwrap_or(0));
+        let uncounted = self.queue(queue).uncounted.get(&message.number);
+        let counted = message
+            .deliveries
+            .saturating_sub(uncounted.map_or(0, |deliveries| deliveries.count));
         let attempts = schemas[usize::from(queue)].rules.attempts;
         attempts.is_some_and(|attempts| counted >= attempts)
     }

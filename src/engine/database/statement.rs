@@ -54,7 +54,7 @@ pub(super) struct Execution {
     pub(super) meter: Meter,
 }
 
-/// Leaves out `meter`, which only counts work, and what the statement tells.
+/// Leaves out `meter`, which only counts work, and `is_of_commit`, which follows from the statement.
 impl Hash for Execution {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let Execution {

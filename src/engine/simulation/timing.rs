@@ -19,7 +19,7 @@ pub fn backoff(setbacks: u32) -> Millis {
     BACKOFF_MAX.min(TRAVEL * doubled)
 }
 
-/// Wait of a client that counts its attempts, after so many earlier waits. The AWS SDKs wait a random part of this time.
+/// Backoff of a client with limited attempts: 50 ms, doubled for each earlier retry, up to 20 s. The AWS SDKs wait a random part of it.
 pub(super) fn retry_wait(earlier: u32) -> Millis {
     (50 << earlier.min(16)).min(20_000)
 }

@@ -11,6 +11,7 @@ use crate::change::edits::reading::editable::Editable;
 use crate::change::edits::reading::words::encloses;
 use crate::change::edits::writing::inbox_lines::has_inbox_columns;
 use crate::language::outline::{Word, Words};
+use crate::language::safeguards::client_lines;
 use crate::model::program::settings::ClientSettings;
 use crate::model::program::{Exhausted, Program, TriggerKind};
 use crate::search::Assumption;
@@ -159,15 +160,14 @@ impl SettingList {
             }
             let clients = program.settings.clients.get(usize::from(index)).into_iter().flatten();
             for (client, broker) in clients.zip(&program.brokers) {
-                let lines = block.children.iter();
-                for line in lines.filter(|line| line.is("client") && line.name() == &*broker.name) {
+                for line in client_lines(block, &broker.name) {
                     self.add_client(name, client, &line.words);
                 }
             }
         }
     }
 
-    /// What a line leaves open has the default of its product, and is no setting to make.
+    /// Lists only the settings that the line states. The others are the product's defaults, so the team need not set them.
     fn add_client(&mut self, service: &str, client: &ClientSettings, line: &[Word<'_>]) {
         for (words, name) in [
             ("starts at end", "starts-at-end"),

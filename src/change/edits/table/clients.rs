@@ -44,16 +44,7 @@ pub fn no_retries(editable: &Editable<'_>) -> Vec<String> {
 
 /// Each service that publishes waits for confirms, and sends persistent messages.
 pub fn safe_publish(editable: &Editable<'_>) -> Vec<String> {
-    let mut turned_on = Vec::new();
-    for line in editable.members("service", "client") {
-        let off = SAFEGUARDS.map(|clause| line.words.locate(&format!("{} off", clause.text())));
-        turned_on.extend(
-            off.into_iter()
-                .flatten()
-                .map(|words| (line.words[words.end - 1].span(), "on".to_owned())),
-        );
-    }
-    let text = editable.spliced(turned_on);
+    let text = editable.spliced(safeguards::turned_on(editable));
     let stated = editable.then(&text, |now| {
         safeguards::stated(now.text, &now.scenario.program, &SAFEGUARDS, "on")
     });

@@ -69,7 +69,8 @@ impl Kernel<'_> {
         let (instance, cause, role) = (task.instance, task.last_event, self.role_of(task));
         let connection = self.party_of(task).map(|party| task.connections.to(party));
         let is_unnoticed = class == ErrorClass::Timeout && self.is_unconfirmed(id);
-        if is_unnoticed || connection.is_some_and(|own| own.failure(role).is_some()) {
+        let is_disconnected = connection.is_some_and(|connection| connection.failure(role).is_some());
+        if is_unnoticed || is_disconnected {
             return false;
         }
         let produced = task

@@ -37,8 +37,10 @@ impl ValueOrder {
 
 impl Compiler<'_> {
     pub fn order_of(&self, kind: &Type) -> ValueOrder {
+        if let Some(labels) = kind.enum_order() {
+            return ValueOrder::Enum(Rc::clone(labels));
+        }
         let collation = match (kind, &self.sql) {
-            (Type::Enum(kind) | Type::Label(kind), _) => return ValueOrder::Enum(Rc::clone(kind)),
             (Type::Collated(collation), Some(_)) => *collation,
             (Type::Text | Type::UntypedText | Type::CaseFree, Some(sql)) => {
                 self.symbols.declared.collation(sql.database)

@@ -1,4 +1,4 @@
-//! Finds a comparison of the clock with a Unix time. A run counts from its start and has no date, so it would take that time for future.
+//! Finds a comparison of the clock with a Unix time. A run counts from its start and has no date, so that time would always lie in the future.
 
 use super::reader::{self, Followed};
 use super::{Holder, ValueFlow};
