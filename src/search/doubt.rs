@@ -36,6 +36,8 @@ pub(crate) struct Doubt {
     pub(super) breach: Option<FindingKind>,
     /// Set if its run makes the design fail.
     pub failure: Option<TrialFailure>,
+    /// Its run lacks confirms or persistence, which the text does not state.
+    pub lacks_safeguard: bool,
     sentence: Translated,
     /// Of its run: "there is a second item and Relay crashes after the publish".
     condition: Translated,
@@ -124,6 +126,7 @@ impl Doubt {
             race: None,
             breach: None,
             failure: None,
+            lacks_safeguard: false,
             differences: Vec::new(),
             sentence: Translated::new(sentence),
             condition: Translated::default(),
@@ -167,6 +170,7 @@ impl Doubt {
                 Harm::Breach(finding) => Some(finding.kind),
                 Harm::Differences(_) | Harm::Endless => None,
             },
+            lacks_safeguard: matches!(condition, Condition::Without(_)),
             race: matches!(condition, Condition::SlowStep { .. }).then(|| Translated::new(clause)),
             subject: harm.subject(scenario),
             line,

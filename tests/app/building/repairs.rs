@@ -166,8 +166,8 @@ fn built_systems_end_green() {
 #[ignore = "slow: make test-all"]
 fn repaired_systems_end_green_with_brokers_that_store_messages() {
     const PRODUCTS: [&str; 8] = [
-        "rabbitmq",
         "rabbitmq-quorum",
+        "rabbitmq",
         "kafka",
         "sqs",
         "sqs-fifo",

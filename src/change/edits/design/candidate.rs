@@ -1,5 +1,6 @@
 //! The original text or an edited one, with what its single runs show.
 
+use super::doubted_places::DoubtedPlaces;
 use super::own_faults::OwnRun;
 use super::settings::{ChangedSetting, NUMBER};
 use super::side_effects::{SideEffects, SlowLock, Writes, called_parties, writes_of};
@@ -65,8 +66,8 @@ pub(crate) struct Candidate {
     pub copy: Option<Rc<SmallCopy>>,
     /// Limit of its runs without a crash, and of those of its edits.
     events_max: u32,
-    /// The original keeps its promises, and the search is for the end of its doubts.
-    pub counts_doubts: bool,
+    /// Empty unless the original keeps its promises, and the search is for the end of its doubts.
+    pub doubts_of_original: DoubtedPlaces,
     pub run: OwnRun,
     /// The verdict without any fault.
     pub undisturbed: Verdict,
@@ -192,7 +193,7 @@ impl Candidate {
         let trace = simulation::run(&run.scenario.program, &[], REPAIR_EVENTS);
         let mut candidate = Candidate::new(self.proposal.clone(), run, &trace, REPAIR_EVENTS);
         candidate.copy = Some(Rc::new(copy.clone()));
-        candidate.counts_doubts = self.counts_doubts;
+        candidate.doubts_of_original.clone_from(&self.doubts_of_original);
         (candidate.undisturbed == self.undisturbed).then_some(candidate)
     }
 
@@ -218,7 +219,7 @@ impl Candidate {
 
         let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace, original.events_max);
         candidate.copy.clone_from(&original.copy);
-        candidate.counts_doubts = original.counts_doubts;
+        candidate.doubts_of_original.clone_from(&original.doubts_of_original);
         let (before, now) = (&original.side_effects, &candidate.side_effects);
         let spanned = now.spanned.iter().filter(|party| !before.spanned.contains(party));
         candidate.parties_in_transaction = spanned.cloned().inserted();
@@ -244,12 +245,16 @@ impl Candidate {
             parties_in_transaction: BTreeSet::new(),
             slow_lock: None,
             copy: None,
-            counts_doubts: false,
+            doubts_of_original: DoubtedPlaces::default(),
             events_max,
             undisturbed: assessment.verdict,
             proposal,
             run,
         }
+    }
+
+    pub fn counts_doubts(&self) -> bool {
+        !self.doubts_of_original.is_empty()
     }
 
     pub fn has_fault(&self, kind: FaultKind) -> bool {
@@ -286,7 +291,7 @@ impl Candidate {
 
     /// The check that also finds its doubts, if they count.
     pub fn check_with_doubts(&self) -> Option<DesignCheck> {
-        self.counts_doubts
+        self.counts_doubts()
             .then(|| DesignCheck::of(&self.run.text, &self.run.scenario, self.options(), LIMITS))
     }
 

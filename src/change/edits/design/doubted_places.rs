@@ -7,27 +7,44 @@
 //! not offered. While the page shows the run of a doubt, offers still edit the user's text. That run becomes the user's text once it is
 //! edited or opened from a link, and always for a `difference` or a `long-restart`.
 
-use crate::base::sorting::Inserting;
 use crate::search::Doubt;
 use std::collections::BTreeSet;
 
-/// Tables, columns, queues and outside parties. The kind of a doubt is left out: the same harm in another trial is no cure.
-#[derive(Default, PartialEq, Eq)]
-pub(crate) struct DoubtedPlaces(BTreeSet<String>);
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(crate) struct DoubtedPlaces {
+    /// Tables, columns, queues and outside parties. The kind of a doubt is left out: the same harm in another trial is no cure.
+    places: BTreeSet<String>,
+    lacks_safeguard: bool,
+}
 
 impl DoubtedPlaces {
-    pub fn of(doubts: &[Doubt]) -> DoubtedPlaces {
-        let with_run = doubts.iter().filter(|doubt| doubt.text.is_some());
-        let places = with_run.flat_map(|doubt| doubt.subject.split(", "));
-        DoubtedPlaces(places.map(str::to_owned).inserted())
+    pub fn of<'d>(doubts: impl IntoIterator<Item = &'d Doubt>) -> DoubtedPlaces {
+        let mut doubted = DoubtedPlaces::default();
+        for doubt in doubts.into_iter().filter(|doubt| doubt.text.is_some()) {
+            doubted.places.extend(doubt.subject.split(", ").map(str::to_owned));
+            doubted.lacks_safeguard |= doubt.lacks_safeguard;
+        }
+        doubted
+    }
+
+    /// The places of an edited text, if these are those of the original.
+    ///
+    /// The check asks for safeguards only if nothing else fails, so a cure can bring their lack to light. That is no new harm, and the
+    /// offer will state them.
+    pub fn after_edit(&self, doubts: &[Doubt]) -> DoubtedPlaces {
+        DoubtedPlaces::of(
+            doubts
+                .iter()
+                .filter(|doubt| self.lacks_safeguard || !doubt.lacks_safeguard),
+        )
     }
 
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.places.is_empty()
     }
 
     /// True if a place is gone, and none is new.
     pub fn are_fewer_than(&self, before: &DoubtedPlaces) -> bool {
-        self.0.len() < before.0.len() && self.0.is_subset(&before.0)
+        self.places.len() < before.places.len() && self.places.is_subset(&before.places)
     }
 }

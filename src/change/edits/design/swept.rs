@@ -37,13 +37,13 @@ pub(crate) struct Swept {
 impl Candidate {
     /// `None` if a limit has left it open whether a doubt is gone.
     fn doubted_places(&self, check: &DesignCheck) -> Option<DoubtedPlaces> {
-        if !self.counts_doubts {
+        if !self.counts_doubts() {
             return Some(DoubtedPlaces::default());
         }
         let result = check.result();
         let is_original = self.proposal.edits.is_empty();
         let is_known = is_original || result.unfinished.is_none() || result.rests_on_copy;
-        is_known.then(|| DoubtedPlaces::of(&result.doubts))
+        is_known.then(|| self.doubts_of_original.after_edit(&result.doubts))
     }
 
     /// True if its run does the same work again and again.

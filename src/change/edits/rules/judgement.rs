@@ -79,7 +79,7 @@ pub(crate) fn fails_where_original_held(original: &Swept, survived: &[Fault], ch
 
 /// A design with a doubt can keep its promises under a fault, and still end with a wrong value. It has not survived that fault.
 fn does_unpromised_harm(fault: &Fault, original: &Candidate) -> bool {
-    if !original.counts_doubts {
+    if !original.counts_doubts() {
         return false;
     }
     let scenario = &original.run.scenario;

@@ -22,7 +22,7 @@ const WORTH_A_DUPLICATE: [FindingKind; 5] = [Phantom, Lost, Stuck, Blocked, Dead
 
 /// True if the design qualifies as a partial fix, judged without the variations.
 pub(crate) fn is_progress(original: &Swept, design: &Swept) -> bool {
-    if original.candidate.counts_doubts {
+    if original.candidate.counts_doubts() {
         return design.worst().is_healthy() && design.doubted.are_fewer_than(&original.doubted);
     }
     if is_worse_somewhere(original, design) {
@@ -48,7 +48,7 @@ fn fails_less(original: &Swept, design: &Swept) -> bool {
 
 /// True if the design still qualifies as a partial fix with other timings and a second item.
 pub(crate) fn is_progress_in_variations(original: &Swept, design: &Swept, check: &DesignCheck) -> bool {
-    if original.candidate.counts_doubts {
+    if original.candidate.counts_doubts() {
         return check.holds();
     }
     if check.state() != CheckState::Done {

@@ -161,7 +161,7 @@ pub(crate) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     add(OfferSlot::LesserRepair, repairs(original, &others, is_lesser));
     add(OfferSlot::PartialFix, partial_fixes(original, &others, None));
     // A design that keeps its promises needs no weaker one, and another design may have the same doubt.
-    let keeps_promises = original.candidate.counts_doubts;
+    let keeps_promises = original.candidate.counts_doubts();
     if !keeps_promises {
         for (slot, designs) in choices(original, &others) {
             add(slot, designs);
@@ -194,7 +194,7 @@ fn choices<'t>(original: &'t Rc<Swept>, tried: &'t [Rc<Swept>]) -> Vec<(OfferSlo
 /// True for the textbook form of a design that fails only by a crash. Other timings and items are then left to the whole check of the
 /// offer, as `crashpoint check` makes it. A flaw that needs no crash could be hidden by the delay of a new relay.
 pub(super) fn is_known_to_hold(original: &Swept, design: &Swept) -> bool {
-    design.proposal().is_textbook_form && !original.fails_without_crash() && !original.candidate.counts_doubts
+    design.proposal().is_textbook_form && !original.fails_without_crash() && !original.candidate.counts_doubts()
 }
 
 /// The textbook form is offered if it holds, or leaves only choices and one other flaw.

@@ -54,7 +54,7 @@ impl OfferSearch {
         let mut doubted = DoubtedPlaces::default();
         if self.sweeper.stage == CheckStage::Whole && original.run.failure().is_none() {
             doubted = DoubtedPlaces::of(&check.whole().doubts());
-            original.counts_doubts = !doubted.is_empty();
+            original.doubts_of_original.clone_from(&doubted);
         }
 
         // Without a sweep, the first visits tell how the text fails, and its small copy which doubts it has.

@@ -87,7 +87,7 @@ impl Exploration {
             return Some(proposal);
         }
         // Another number can put a race out of the reach of its trial, and leave it in the design.
-        if original.candidate.counts_doubts {
+        if original.candidate.counts_doubts() {
             return None;
         }
         let seen = &self.seen;
