@@ -12,6 +12,7 @@
 //! | `meter` | the count of work behind all budgets and slices |
 //! | `fingerprint` | the hash by which a search recognises a state |
 //! | `copy_on_write` | a value that clones share until one changes it |
+//! | `tree` | an ordered map whose clones share their nodes |
 //! | `sorting` | one sort for all lists, which keeps the download small |
 //! | `printable` | escapes for a terminal or build log |
 //! | `xml` | escapes for XML and SVG |
@@ -30,5 +31,6 @@ pub(crate) mod short_names;
 pub mod sorting;
 pub mod texts;
 pub(crate) mod translated;
+pub(crate) mod tree;
 pub mod value;
 pub mod xml;

@@ -108,7 +108,9 @@ impl<T: Clone> Log<T> {
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &T> {
-        self.full.iter().flat_map(|chunk| chunk.iter()).chain(self.tail.iter())
+        // The iterator of a `Vector` allocates, and most logs have no full chunk.
+        let full = (0..self.full.len()).flat_map(|chunk| self.full[chunk].iter());
+        full.chain(self.tail.iter())
     }
 }
 

@@ -35,7 +35,6 @@ mod statement;
 mod table;
 mod transaction;
 mod transaction_ids;
-mod tree;
 mod unique_keys;
 mod unmet_conditions;
 
@@ -43,6 +42,7 @@ pub use unmet_conditions::UnmetCondition;
 
 use crate::base::fact::{Fact, INITIAL, Log, Stamp};
 use crate::base::limits;
+use crate::base::tree::Tree;
 use crate::base::value::{Millis, Name, Row, Value};
 use crate::model::expression::{ErrorClass, Failure, Scope};
 use crate::model::sql::{DatabaseSchema, Select, Statement, TableSchema};
@@ -55,7 +55,6 @@ use statement::{Execution, Interruption};
 use std::rc::Rc;
 use table::StoredTable;
 use transaction::Transaction;
-use tree::Tree;
 
 /// A client connection. The caller chooses the numbers; an unknown number is a new, idle session.
 pub type SessionId = u32;

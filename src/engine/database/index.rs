@@ -3,7 +3,7 @@
 //! Must not depend on lock waits; `statement` and `locks` handle conflicts.
 
 use super::SessionId;
-use super::tree::Tree;
+use crate::base::tree::Tree;
 use crate::base::value::{Row, Value};
 use crate::model::expression::{Expr, Failure, Function, Scope, SqlType, TypeDetail, evaluate, is_true};
 use crate::model::sql::{TableSchema, Unique};

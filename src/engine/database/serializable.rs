@@ -15,7 +15,7 @@
 //! A committed transaction is kept while an open one overlaps it. Transactions of other levels do not appear here.
 //! Must not depend on rows, sessions or row locks.
 
-use super::tree::Tree;
+use crate::base::tree::Tree;
 use crate::base::value::Row;
 use crate::model::expression::{ErrorClass, Failure};
 use std::collections::{BTreeMap, BTreeSet};

@@ -4,10 +4,10 @@
 
 use super::SessionId;
 use super::index::Index;
-use super::tree::{Iter, Tree};
 use crate::base::fact::{Change, Fact, Log, Stamp};
 use crate::base::fingerprint::Fingerprint;
 use crate::base::generated_uuids::generated_uuids_of;
+use crate::base::tree::{Iter, Tree};
 use crate::base::value::Row;
 use crate::model::sql::{LockStrength, TableSchema};
 use std::iter::Peekable;

@@ -3,10 +3,10 @@
 use super::trace::{InstanceId, Party};
 use super::world::{HandedDelivery, PublishResult, TaskId};
 use crate::base::fact::EventId;
+use crate::base::tree::Tree;
 use crate::base::value::{Millis, Value};
 use crate::engine::invariant::{Checked, require};
 use crate::model::expression::Failure;
-use rpds::RedBlackTreeMap;
 
 /// A scheduled event. A *void* entry does nothing when it is due.
 #[derive(Clone, Debug, Hash)]
@@ -182,7 +182,7 @@ const SEQUENCE_FIRST: u64 = 1 << 32;
 /// Counts polls and timers separately: a run that has only those left may be quiescent.
 #[derive(Clone, Debug)]
 pub(super) struct Agenda {
-    entries: RedBlackTreeMap<AgendaKey, (AgendaEntry, EntryKind)>,
+    entries: Tree<AgendaKey, (AgendaEntry, EntryKind)>,
     sequence: u64,
     polls: u32,
     timers: u32,
@@ -191,7 +191,7 @@ pub(super) struct Agenda {
 impl Agenda {
     pub fn new() -> Agenda {
         Agenda {
-            entries: RedBlackTreeMap::new(),
+            entries: Tree::new(),
             sequence: SEQUENCE_FIRST,
             polls: 0,
             timers: 0,
@@ -213,7 +213,7 @@ impl Agenda {
     }
 
     fn insert(&mut self, at: Millis, entry: AgendaEntry, kind: EntryKind) {
-        self.entries.insert_mut((at, self.sequence), (entry, kind));
+        self.entries.insert((at, self.sequence), (entry, kind));
         self.sequence += 1;
     }
 
@@ -223,7 +223,7 @@ impl Agenda {
     }
 
     pub fn len(&self) -> usize {
-        self.entries.size()
+        self.entries.len()
     }
 
     pub fn next_at(&self) -> Option<Millis> {
@@ -237,7 +237,7 @@ impl Agenda {
     }
 
     pub fn pop(&mut self) -> Option<(Millis, AgendaEntry)> {
-        let key = *self.entries.first()?.0;
+        let key = self.entries.first()?.0;
         Some((key.0, self.remove(key)?))
     }
 
@@ -254,8 +254,7 @@ impl Agenda {
     }
 
     fn remove(&mut self, key: AgendaKey) -> Option<AgendaEntry> {
-        let (entry, kind) = self.entries.get(&key).cloned()?;
-        self.entries.remove_mut(&key);
+        let (entry, kind) = self.entries.remove(&key)?;
         self.polls -= u32::from(kind == EntryKind::Poll);
         self.timers -= u32::from(kind == EntryKind::Timer);
         Some(entry)
@@ -293,16 +292,16 @@ impl Agenda {
             .iter()
             .map(|((at, place), _)| (*at, *place))
             .find(|(at, _)| *at == key.0);
-        self.entries.remove_mut(&key);
+        self.entries.remove(&key);
         let place = first
             .map_or(key.1, |(_, place)| place.min(SEQUENCE_FIRST))
             .saturating_sub(1);
-        self.entries.insert_mut((key.0, place), entry);
+        self.entries.insert((key.0, place), entry);
     }
 
     /// False if the next entry cannot bring a process to a crash point.
     pub fn next_may_reach_crash_point(&self) -> bool {
-        let opens = |(_, (entry, _)): (_, &(AgendaEntry, EntryKind))| {
+        let opens = |(_, (entry, _)): &(_, (AgendaEntry, EntryKind))| {
             matches!(
                 entry,
                 AgendaEntry::Fire { .. }
@@ -326,12 +325,12 @@ impl Agenda {
     }
 
     pub fn only_polls_and_timers(&self) -> bool {
-        self.entries.size() == self.polls as usize + self.timers as usize
+        self.entries.len() == self.polls as usize + self.timers as usize
     }
 
     pub fn check(&self) -> Checked {
         let (mut polls, mut timers) = (0, 0);
-        for (_, kind) in self.entries.values() {
+        for (_, (_, kind)) in self.entries.iter() {
             polls += u32::from(*kind == EntryKind::Poll);
             timers += u32::from(*kind == EntryKind::Timer);
         }

@@ -12,7 +12,7 @@ impl Kernel<'_> {
         let until = self.world.now.saturating_add(time);
         let event = self.record(None, None, EventKind::Cut { fault, until });
         self.note_strike(fault, event);
-        self.world.cuts.push_back_mut(Cut { between, until, fault });
+        self.world.cuts.push(Cut { between, until, fault });
         self.world.agenda.add(until, AgendaEntry::Heal);
         self.suspend_unreachable_receivers();
         if let (Party::Service(service), Party::Broker(broker)) | (Party::Broker(broker), Party::Service(service)) =
@@ -66,14 +66,13 @@ impl Kernel<'_> {
             }
             _ => {
                 let before = self.world.followers.len();
-                let others = self.world.followers.iter().copied().filter(|follower| *follower != id);
-                self.world.followers = others.collect();
+                self.world.followers.retain(|follower| *follower != id);
                 self.world.followers.len() < before
             }
         };
         if was_waiting {
             self.set_in_line(id, false);
-            self.world.unreached.push_back_mut(id);
+            self.world.unreached.push(id);
         }
     }
 
@@ -81,7 +80,7 @@ impl Kernel<'_> {
         let now = self.world.now;
         let before = self.world.cuts.len();
         self.world.silent_changes += 1;
-        self.world.cuts = self.world.cuts.iter().filter(|cut| cut.until > now).cloned().collect();
+        self.world.cuts.retain(|cut| cut.until > now);
         if self.world.cuts.len() < before {
             self.record(None, None, EventKind::Healed);
             for instance in 0..self.world.instances.len() as InstanceId {

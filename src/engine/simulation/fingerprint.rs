@@ -255,7 +255,7 @@ impl World {
         if program.until.is_none() {
             self.hash_idle_pollers_into(tasks, print);
         }
-        print.count(self.tasks.size());
+        print.count(self.tasks.len());
         for task in tasks.iter().filter_map(|id| self.tasks.get(id)) {
             self.hash_task_into(program, task, print);
         }

@@ -53,7 +53,7 @@ impl World {
                 checked.map_err(|rule| format!("{rule} in {}", schema.name))?;
             }
         }
-        match turn.is_one_of(TURNS_PER_AUDIT.max(self.tasks.size() + self.agenda.len())) {
+        match turn.is_one_of(TURNS_PER_AUDIT.max(self.tasks.len() + self.agenda.len())) {
             true => self.audit(program, turn),
             false => Ok(()),
         }
@@ -243,7 +243,7 @@ service P
     #[test]
     fn a_task_in_a_wrong_state_is_found() {
         breaks("only orphans", |world| {
-            world.instances.get_mut(0).expect("an instance").up = false;
+            world.instance_mut(0).up = false;
         });
         breaks("has a request", |world| task(world, 1).request = None);
         breaks("a waiting session", |world| task(world, 1).state = TaskState::Waiting);
@@ -258,11 +258,11 @@ service P
 
     #[test]
     fn what_an_ended_task_has_left_behind_is_found() {
-        breaks("a session", |world| _ = world.tasks.remove_mut(&1));
-        breaks("a lease or a connection", |world| _ = world.tasks.remove_mut(&2));
-        breaks("a waiting receiver", |world| _ = world.tasks.remove_mut(&3));
+        breaks("a session", |world| world.tasks.remove(&1));
+        breaks("a lease or a connection", |world| world.tasks.remove(&2));
+        breaks("a waiting receiver", |world| world.tasks.remove(&3));
         breaks("an open transaction", |world| _ = world.broker.begin(0, 99));
-        breaks("a follower", |world| world.followers.push_back_mut(99));
+        breaks("a follower", |world| world.followers.push(99));
     }
 
     #[test]

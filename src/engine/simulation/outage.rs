@@ -6,7 +6,6 @@ use super::kernel::Kernel;
 use super::trace::{EventKind, InstanceId, Party};
 use super::world::{DownTime, RunningTask, TaskState};
 use crate::base::value::Millis;
-use rpds::Vector;
 
 impl Kernel<'_> {
     /// Stops a party: new requests fail as unreachable, and those in progress time out.
@@ -14,7 +13,7 @@ impl Kernel<'_> {
         let until = self.world.now.saturating_add(time);
         let event = self.record(None, None, EventKind::Down { fault, party, until });
         self.note_strike(fault, event);
-        self.world.down.push_back_mut(DownTime {
+        self.world.down.push(DownTime {
             party,
             since: self.world.now,
             until,
@@ -51,7 +50,7 @@ impl Kernel<'_> {
                 self.process_broker_events(events, Some(stamp.event));
                 for receiver in waiting {
                     self.set_in_line(receiver, false);
-                    self.world.unreached.push_back_mut(receiver);
+                    self.world.unreached.push(receiver);
                 }
                 self.end_all_connections(party);
             }
@@ -81,7 +80,7 @@ impl Kernel<'_> {
         if !self.world.down.iter().any(ended) {
             return;
         }
-        self.world.down = self.world.down.iter().filter(|down| !ended(down)).cloned().collect();
+        self.world.down.retain(|down| !ended(down));
         if self.world.down_until(party).is_some() {
             return;
         }
@@ -94,7 +93,7 @@ impl Kernel<'_> {
 
     /// Receivers and followers that could not reach their party try once more.
     pub(super) fn ask_again(&mut self) {
-        let unreached = std::mem::replace(&mut self.world.unreached, Vector::new());
+        let unreached = std::mem::take(&mut self.world.unreached);
         for task in unreached.iter() {
             self.world.agenda.add(self.world.now, AgendaEntry::Ask { task: *task });
         }

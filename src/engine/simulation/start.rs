@@ -6,7 +6,7 @@ use super::outside::OutsideState;
 use super::process::LifeScope;
 use super::recorder::NullRecorder;
 use super::trace::{EventKind, InstanceId, Party};
-use super::world::{ArmedFault, IdlePollers, Instance, World};
+use super::world::{ArmedFault, IdlePollers, Instance, Tasks, World};
 use crate::base::copy_on_write::CopyOnWrite;
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Millis, Name, Value};
@@ -15,7 +15,7 @@ use crate::engine::database::Database;
 use crate::model::expression::{Expr, Failure, evaluate};
 use crate::model::program::{Fault, FaultLocation, Program, TriggerKind};
 use crate::model::sql::DatabaseSchema;
-use rpds::{RedBlackTreeMap, Vector};
+use rpds::RedBlackTreeMap;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -25,8 +25,8 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         now: 0,
         events: 0,
         agenda: Agenda::new(),
-        instances: Vector::new(),
-        tasks: RedBlackTreeMap::new(),
+        instances: CopyOnWrite::default(),
+        tasks: Tasks::new(),
         next_task: 1,
         databases: (0..program.databases.len())
             .map(|index| CopyOnWrite::from(load(program, index)))
@@ -35,13 +35,13 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         outsides: program.outsides.iter().map(|_| OutsideState::new()).collect(),
         armed: Rc::new(faults.iter().map(|fault| ArmedFault::resolve(program, fault)).collect()),
         struck: Rc::new(vec![None; faults.len()]),
-        down: Vector::new(),
-        cuts: Vector::new(),
+        down: Vec::new(),
+        cuts: Vec::new(),
         fresh: RedBlackTreeMap::new(),
         async_publishes: RedBlackTreeMap::new(),
         next_publish_handle: 1,
-        followers: Vector::new(),
-        unreached: Vector::new(),
+        followers: Vec::new(),
+        unreached: Vec::new(),
         idle_pollers: IdlePollers::default(),
         expected_change: None,
         poll_rounds: RedBlackTreeMap::new(),
@@ -74,7 +74,7 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
                 idle: Rc::new(vec![None; service.triggers.len()]),
                 idle_epoch: Rc::new(vec![0; service.triggers.len()]),
             };
-            world.instances.push_back_mut(instance);
+            world.instances.push(Rc::new(instance));
         }
     }
     Kernel {

@@ -1,6 +1,6 @@
 //! The world: the complete state of a run at one instant, as a value.
 //!
-//! Cloning is cheap at any size (persistent maps), so branches and time travel are clones.
+//! Cloning is cheap (clones share what has not changed), so branches and time travel are clones.
 
 mod armed_fault;
 mod connection;
@@ -9,6 +9,7 @@ mod line_counts;
 mod publish;
 mod request;
 mod task;
+mod tasks;
 mod watch;
 
 pub(super) use armed_fault::{ArmedFault, ArmedSite, hash_party_into};
@@ -19,6 +20,7 @@ pub(super) use publish::{AsyncPublish, Executed, PublishResult, PublishStage, Se
 pub(super) use request::{BatchEntry, BatchRequest, Payload, SentRequest};
 pub use task::TaskId;
 pub(super) use task::{HandedDelivery, RunningTask, TaskState};
+pub(super) use tasks::Tasks;
 pub(super) use watch::{DrawCounts, IdMask, StepRole, Tally, Watch};
 pub(crate) use watch::{RepeatedWork, Repetition};
 
@@ -33,7 +35,7 @@ use crate::engine::broker::{Broker, GroupState, HeldMessage, Queue};
 use crate::engine::database::{Database, PendingRow};
 use crate::model::expression::Failure;
 use crate::model::program::{Program, Relation};
-use rpds::{RedBlackTreeMap, Vector};
+use rpds::RedBlackTreeMap;
 use std::rc::Rc;
 
 /// The state of a run between two entries of the agenda.
@@ -43,8 +45,8 @@ pub struct World {
     /// Events recorded so far; the next event's number.
     pub(super) events: EventId,
     pub(super) agenda: Agenda,
-    pub(super) instances: Vector<Instance>,
-    pub(super) tasks: RedBlackTreeMap<TaskId, RunningTask>,
+    pub(super) instances: CopyOnWrite<Vec<Rc<Instance>>>,
+    pub(super) tasks: Tasks,
     pub(super) next_task: TaskId,
     pub(super) databases: Vec<CopyOnWrite<Database>>,
     pub(super) broker: Broker,
@@ -52,17 +54,17 @@ pub struct World {
     pub(super) armed: Rc<Vec<ArmedFault>>,
     /// By fault: the event of its first strike.
     pub(super) struck: Rc<Vec<Option<EventId>>>,
-    pub(super) down: Vector<DownTime>,
-    pub(super) cuts: Vector<Cut>,
+    pub(super) down: Vec<DownTime>,
+    pub(super) cuts: Vec<Cut>,
     /// Counters of `fresh(prefix)`.
     pub(super) fresh: RedBlackTreeMap<Rc<str>, i64>,
     /// Asynchronous publishes in flight and their publisher confirms, by handle.
     pub(super) async_publishes: RedBlackTreeMap<u32, AsyncPublish>,
     pub(super) next_publish_handle: u32,
     /// Followers that wait for the next commit.
-    pub(super) followers: Vector<TaskId>,
+    pub(super) followers: Vec<TaskId>,
     /// Receivers and followers whose party is unreachable. They ask again when one comes back.
-    pub(super) unreached: Vector<TaskId>,
+    pub(super) unreached: Vec<TaskId>,
     pub(super) idle_pollers: IdlePollers,
     pub(super) expected_change: Option<ExpectedChange>,
     /// The last round of each poller.
@@ -235,11 +237,11 @@ impl World {
     }
 
     pub(super) fn instance_mut(&mut self, instance: InstanceId) -> &mut Instance {
-        &mut self.instances[usize::from(instance)]
+        Rc::make_mut(&mut self.instances[usize::from(instance)])
     }
 
     pub fn instances(&self) -> impl Iterator<Item = &Instance> {
-        self.instances.iter()
+        self.instances.iter().map(Rc::as_ref)
     }
 
     /// Requests that wait for a lock: instance, source line, time of sending.
@@ -279,7 +281,7 @@ impl World {
 
     /// Matching tasks, ordered by instance and trigger, not by the time of their start.
     pub(super) fn tasks_where(&self, fits: impl Fn(&RunningTask) -> bool) -> Vec<TaskId> {
-        let mut found: Vec<(InstanceId, u16, TaskId)> = Vec::with_capacity(self.tasks.size());
+        let mut found: Vec<(InstanceId, u16, TaskId)> = Vec::with_capacity(self.tasks.len());
         let fitting = self.tasks.iter().filter(|(_, task)| fits(task));
         found.extend(fitting.map(|(id, task)| (task.instance, task.trigger, *id)));
         found.sort_shared();

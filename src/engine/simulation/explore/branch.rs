@@ -145,7 +145,7 @@ impl<V> BranchFrame<V> {
 
     /// Approximate cost of a fingerprint, in work.
     pub fn comparison_cost(&self) -> u64 {
-        (self.world.agenda.len() + self.world.tasks.size() + self.facts.missing(&self.world)) as u64
+        (self.world.agenda.len() + self.world.tasks.len() + self.facts.missing(&self.world)) as u64
     }
 
     pub fn state_query(&self, any_order: bool, work: u64) -> StateQuery<'_> {

@@ -224,11 +224,7 @@ impl PartialOrder {
             AgendaEntry::Reply { task, .. } | AgendaEntry::Continue { task } | AgendaEntry::Deliver { task, .. } => {
                 Some(*task)
             }
-            AgendaEntry::Fire { .. } => after
-                .tasks
-                .last()
-                .map(|(task, _)| *task)
-                .filter(|task| *task >= before.next_task),
+            AgendaEntry::Fire { .. } => after.tasks.newest().filter(|task| *task >= before.next_task),
             _ => None,
         };
         let only_sent_request = task.and_then(|id| {

@@ -3,13 +3,12 @@
 use super::super::kernel::{Budget, Kernel};
 use super::super::run::Trace;
 use super::super::trace::{Event, EventKind, InstanceId};
-use super::super::world::{Payload, RunningTask, SentRequest, TaskId, World};
+use super::super::world::{Payload, RunningTask, SentRequest, TaskId, Tasks, World};
 use super::used_statements::{StatementRecorder, UsedNow};
 use super::{ChangedRow, Pass, PassOutcome, RunHistory, StepDetail};
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Millis, Row};
 use crate::model::program::Relation;
-use rpds::RedBlackTreeMap;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -64,8 +63,6 @@ fn collect_history(trace: &Trace) -> RunHistory {
     builder.history.join_batches();
     builder.history
 }
-
-type Tasks = RedBlackTreeMap<TaskId, RunningTask>;
 
 struct HistoryBuilder<'a> {
     trace: &'a Trace,

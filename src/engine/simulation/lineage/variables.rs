@@ -125,7 +125,7 @@ impl<'a> VariableRecorder<'a> {
         let life = world.instance(instance).life;
         let memory = self.memory.range((instance, life, 0)..=(instance, life, u16::MAX));
         let mut held: Vec<Source> = memory.flat_map(|(_, value)| latest(value)).collect();
-        for (id, task) in &world.tasks {
+        for (id, task) in world.tasks.iter() {
             if task.instance != instance || task.state == TaskState::Orphan {
                 continue;
             }

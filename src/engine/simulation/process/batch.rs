@@ -234,7 +234,7 @@ impl Kernel<'_> {
     /// A pass beside others has ended: its receiver goes on, or closes after its last pass if the process is stopping.
     pub(super) fn end_handler(&mut self, id: TaskId, receiver: TaskId) {
         let gave_back = self.world.tasks.get(&id).asserted().is_some_and(|task| task.gave_back);
-        self.world.tasks.remove_mut(&id);
+        self.world.tasks.remove(&id);
         let Some(task) = self.world.tasks.get_mut(&receiver).asserted() else {
             return;
         };

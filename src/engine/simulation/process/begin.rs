@@ -111,7 +111,7 @@ impl Kernel<'_> {
             round_began: self.world.now,
             began_in: self.world.idle_pollers.epoch,
         };
-        self.world.tasks.insert_mut(id, task);
+        self.world.tasks.insert(id, task);
         id
     }
 
@@ -169,7 +169,7 @@ impl Kernel<'_> {
         {
             self.set_in_line(id, true);
         } else {
-            self.world.unreached.push_back_mut(id);
+            self.world.unreached.push(id);
         }
         self.process_broker_events(events, None);
     }
@@ -188,7 +188,7 @@ impl Kernel<'_> {
     pub(super) fn fetch_change(&mut self, id: TaskId, instance: InstanceId, database: u16, table: u16) {
         let party = Party::Database(database);
         if self.is_down(party) || self.cut_between(instance, party).is_some() {
-            self.world.unreached.push_back_mut(id);
+            self.world.unreached.push(id);
             return;
         }
         let position = match self.world.tasks.get(&id).asserted().and_then(|task| task.position) {
@@ -203,7 +203,7 @@ impl Kernel<'_> {
                 .agenda
                 .add(self.world.now + TRAVEL, AgendaEntry::Continue { task: id });
         } else {
-            self.world.followers.push_back_mut(id);
+            self.world.followers.push(id);
         }
     }
 

@@ -195,7 +195,7 @@ impl Kernel<'_> {
             TriggerKind::Every(every) => {
                 let life = self.world.instance(instance).life;
                 let began_in = self.world.tasks.get(&id).asserted().map(|task| task.began_in);
-                self.world.tasks.remove_mut(&id);
+                self.world.tasks.remove(&id);
                 if !live {
                     self.record_idle(instance, trigger);
                 }
@@ -217,7 +217,7 @@ impl Kernel<'_> {
                 );
             }
             TriggerKind::At { .. } | TriggerKind::Start | TriggerKind::Stop | TriggerKind::Handle { .. } => {
-                self.world.tasks.remove_mut(&id);
+                self.world.tasks.remove(&id);
             }
         }
         self.exit_when_finished(instance);
@@ -238,10 +238,8 @@ impl Kernel<'_> {
     /// Ends a task with its sessions and connections.
     pub(in crate::engine::simulation) fn end_task(&mut self, id: TaskId) {
         self.end_connection(id, ConnectionEnd::TaskEnded);
-        self.world.tasks.remove_mut(&id);
-        if self.world.followers.iter().any(|follower| *follower == id) {
-            self.world.followers = self.world.followers.iter().copied().filter(|f| *f != id).collect();
-        }
+        self.world.tasks.remove(&id);
+        self.world.followers.retain(|follower| *follower != id);
     }
 
     pub(in crate::engine::simulation) fn set_task_event(&mut self, id: TaskId, event: EventId) {

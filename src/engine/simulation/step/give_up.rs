@@ -83,7 +83,7 @@ impl Kernel<'_> {
             renewing: false,
             ..task
         };
-        self.world.tasks.insert_mut(orphan, left);
+        self.world.tasks.insert(orphan, left);
         if let Some(Party::Service(_)) = party {
             for called in self.world.tasks_where(|task| task.caller == Some(id)) {
                 if let Some(called) = self.world.tasks.get_mut(&called).asserted() {

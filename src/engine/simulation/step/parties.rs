@@ -331,7 +331,7 @@ impl Kernel<'_> {
                     .agenda
                     .add(self.world.now + TRAVEL, AgendaEntry::Continue { task: id });
             } else {
-                self.world.followers.push_back_mut(id);
+                self.world.followers.push(id);
             }
         }
     }

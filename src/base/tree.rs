@@ -1,35 +1,41 @@
 //! A persistent ordered map: a B-tree whose nodes are shared between clones.
 //!
 //! Cloning costs one reference count at any size; a change copies only the shared nodes on its path. Entries are stored in
-//! leaves, so an entry costs little more than its own size (in a red-black tree, about 100 bytes more).
+//! leaves, so an entry costs little more than its own size (in a red-black tree, about 100 bytes more), and a small map is one array.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
+use std::slice;
 
 /// Most entries of a leaf, and most children of a branch.
 const WIDTH: usize = 32;
 
 #[derive(Clone)]
-pub(super) struct Tree<K, V> {
+pub(crate) struct Tree<K, V> {
     root: Rc<TreeNode<K, V>>,
+    len: usize,
 }
 
 #[derive(Clone)]
 enum TreeNode<K, V> {
     Leaf(Vec<(K, V)>),
-    /// Each child with a lower bound of its keys. Never empty.
-    Branch(Vec<(K, Rc<TreeNode<K, V>>)>),
+    /// Never empty.
+    Branch(Vec<Child<K, V>>),
 }
 
+/// A node with a lower bound of its keys.
+type Child<K, V> = (K, Rc<TreeNode<K, V>>);
+
 impl<K: Ord + Clone, V: Clone> Tree<K, V> {
-    pub(super) fn new() -> Self {
+    pub fn new() -> Self {
         Tree {
             root: Rc::new(TreeNode::Leaf(Vec::new())),
+            len: 0,
         }
     }
 
-    pub(super) fn get(&self, key: &K) -> Option<&V> {
+    pub fn get(&self, key: &K) -> Option<&V> {
         let mut node = &*self.root;
         loop {
             match node {
@@ -42,29 +48,43 @@ impl<K: Ord + Clone, V: Clone> Tree<K, V> {
         }
     }
 
-    /// The value of a key; inserts it first if the key is missing.
-    pub(super) fn get_or_insert_with(&mut self, key: K, make: impl FnOnce() -> V) -> &mut V {
-        if self.get(&key).is_none() {
-            self.insert(key.clone(), make());
-        }
+    /// Copies the shared nodes on the path to the key, also if that is missing.
+    pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         let mut node = Rc::make_mut(&mut self.root);
         loop {
             match node {
-                // The key exists, so the path to its entry exists.
                 TreeNode::Leaf(entries) => {
-                    let position = entries.partition_point(|(k, _)| *k < key);
-                    return &mut entries[position].1;
+                    let position = entries.binary_search_by(|(k, _)| k.cmp(key)).ok()?;
+                    return Some(&mut entries[position].1);
                 }
                 TreeNode::Branch(children) => {
-                    let position = child_of(children, &key);
+                    let position = child_of(children, key);
                     node = Rc::make_mut(&mut children[position].1);
                 }
             }
         }
     }
 
+    /// The value of a key; inserts it first if the key is missing.
+    pub fn get_or_insert_with(&mut self, key: K, make: impl FnOnce() -> V) -> &mut V {
+        if self.get(&key).is_none() {
+            self.insert(key.clone(), make());
+        }
+        self.get_mut(&key).expect("the key has just been inserted")
+    }
+
+    pub fn first(&self) -> Option<&(K, V)> {
+        let mut node = &*self.root;
+        loop {
+            match node {
+                TreeNode::Leaf(entries) => return entries.first(),
+                TreeNode::Branch(children) => node = &children.first()?.1,
+            }
+        }
+    }
+
     /// Sets the value of a key and returns the one it had.
-    pub(super) fn insert(&mut self, key: K, value: V) -> Option<V> {
+    pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         let (old, split) = Rc::make_mut(&mut self.root).insert(key, value);
         if let Some(right) = split {
             let left = std::mem::replace(&mut self.root, Rc::new(TreeNode::Leaf(Vec::new())));
@@ -73,13 +93,15 @@ impl<K: Ord + Clone, V: Clone> Tree<K, V> {
                 .filter_map(|node| Some((node.first_key()?.clone(), node)));
             self.root = Rc::new(TreeNode::Branch(keyed.collect()));
         }
+        self.len += usize::from(old.is_none());
         old
     }
 
-    pub(super) fn remove(&mut self, key: &K) -> Option<V> {
+    pub fn remove(&mut self, key: &K) -> Option<V> {
         // A look-up first: removing a missing key must not copy shared nodes.
         self.get(key)?;
         let old = Rc::make_mut(&mut self.root).remove(key);
+        self.len -= 1;
         while let TreeNode::Branch(children) = &*self.root {
             match children.as_slice() {
                 [] => self.root = Rc::new(TreeNode::Leaf(Vec::new())),
@@ -91,7 +113,7 @@ impl<K: Ord + Clone, V: Clone> Tree<K, V> {
     }
 
     /// Removes the entries whose value `keep` refuses.
-    pub(super) fn retain(&mut self, keep: impl Fn(&V) -> bool) {
+    pub fn retain(&mut self, keep: impl Fn(&V) -> bool) {
         let removed = self
             .iter()
             .filter(|(_, value)| !keep(value))
@@ -101,24 +123,22 @@ impl<K: Ord + Clone, V: Clone> Tree<K, V> {
         }
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        matches!(&*self.root, TreeNode::Leaf(entries) if entries.is_empty())
+    pub fn len(&self) -> usize {
+        self.len
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.len == 0
     }
 
     /// All entries by ascending key.
-    pub(super) fn iter(&self) -> Iter<'_, K, V> {
-        Iter {
-            path: vec![TreeCursor::new(&self.root)],
-            reverse: false,
-        }
+    pub fn iter(&self) -> Iter<'_, K, V> {
+        Iter::new(&self.root, false)
     }
 
     /// All entries by descending key.
-    pub(super) fn iter_descending(&self) -> Iter<'_, K, V> {
-        Iter {
-            path: vec![TreeCursor::new(&self.root)],
-            reverse: true,
-        }
+    pub fn iter_descending(&self) -> Iter<'_, K, V> {
+        Iter::new(&self.root, true)
     }
 }
 
@@ -204,22 +224,32 @@ fn split<T>(items: &mut Vec<T>, newest: usize) -> Option<Vec<T>> {
     Some(items.split_off(at))
 }
 
-/// A node and the number of its items already returned.
-struct TreeCursor<'a, K, V> {
-    node: &'a TreeNode<K, V>,
-    passed: usize,
-}
-
-impl<'a, K, V> TreeCursor<'a, K, V> {
-    fn new(node: &'a TreeNode<K, V>) -> Self {
-        TreeCursor { node, passed: 0 }
-    }
-}
-
-pub(super) struct Iter<'a, K, V> {
-    /// From the root to the current node.
-    path: Vec<TreeCursor<'a, K, V>>,
+/// Allocates nothing in a tree of one leaf.
+pub(crate) struct Iter<'a, K, V> {
+    /// The rest of the current leaf.
+    entries: slice::Iter<'a, (K, V)>,
+    /// The remaining children of each branch above it, from the root down.
+    path: Vec<slice::Iter<'a, Child<K, V>>>,
     reverse: bool,
+}
+
+impl<'a, K, V> Iter<'a, K, V> {
+    fn new(root: &'a TreeNode<K, V>, reverse: bool) -> Self {
+        let mut iter = Iter {
+            entries: slice::Iter::default(),
+            path: Vec::new(),
+            reverse,
+        };
+        iter.enter(root);
+        iter
+    }
+
+    fn enter(&mut self, node: &'a TreeNode<K, V>) {
+        match node {
+            TreeNode::Leaf(entries) => self.entries = entries.iter(),
+            TreeNode::Branch(children) => self.path.push(children.iter()),
+        }
+    }
 }
 
 impl<'a, K, V> Iterator for Iter<'a, K, V> {
@@ -227,30 +257,19 @@ impl<'a, K, V> Iterator for Iter<'a, K, V> {
 
     fn next(&mut self) -> Option<Self::Item> {
         loop {
-            let cursor = self.path.last_mut()?;
-            let length = match cursor.node {
-                TreeNode::Leaf(entries) => entries.len(),
-                TreeNode::Branch(children) => children.len(),
-            };
-            if cursor.passed == length {
-                self.path.pop();
-                continue;
+            if let Some((key, value)) = next_of(&mut self.entries, self.reverse) {
+                return Some((key, value));
             }
-            let position = if self.reverse {
-                length - 1 - cursor.passed
-            } else {
-                cursor.passed
-            };
-            cursor.passed += 1;
-            match cursor.node {
-                TreeNode::Leaf(entries) => return entries.get(position).map(|(key, value)| (key, value)),
-                TreeNode::Branch(children) => {
-                    let (_, child) = children.get(position)?;
-                    self.path.push(TreeCursor::new(child));
-                }
+            match next_of(self.path.last_mut()?, self.reverse) {
+                Some((_, child)) => self.enter(child),
+                None => _ = self.path.pop(),
             }
         }
     }
+}
+
+fn next_of<'a, T>(items: &mut slice::Iter<'a, T>, reverse: bool) -> Option<&'a T> {
+    if reverse { items.next_back() } else { items.next() }
 }
 
 /// Compares the entries, not how they are split into nodes.
@@ -295,6 +314,9 @@ mod tests {
                     prop_assert_eq!(tree.remove(key), map.remove(key));
                 }
                 prop_assert_eq!(tree.get(key), map.get(key));
+                prop_assert_eq!(tree.get_mut(key), map.get_mut(key));
+                prop_assert_eq!(tree.len(), map.len());
+                prop_assert_eq!(tree.first().map(|(key, value)| (key, value)), map.first_key_value());
             }
             prop_assert!(tree.iter().eq(map.iter()));
             prop_assert!(tree.iter_descending().eq(map.iter().rev()));
