@@ -114,28 +114,36 @@ impl<'t> Cursor<'t> {
     }
 
     fn expect(&mut self, expected: Expected) {
-        if !self.expected.contains(&expected) {
-            self.expected.push(expected);
-        }
+        self.expected.push(expected);
     }
 
     /// Consumes this word (or these words) if they come next.
     pub fn eat(&mut self, words: &'static str) -> bool {
+        if !self.may_begin(words) {
+            self.expect(Expected::Word(words));
+            return false;
+        }
         let mut at = self.at;
         for word in words.split(' ') {
-            debug_assert!(
-                keywords::all().binary_search(&word).is_ok(),
-                "`{word}` is missing in grammar.md"
-            );
             if !self.tokens.get(at).is_some_and(|token| token.is_word(word)) {
                 self.expect(Expected::Word(words));
                 return false;
             }
+            debug_assert!(
+                keywords::all().binary_search(&word).is_ok(),
+                "`{word}` is missing in grammar.md"
+            );
             at += 1;
         }
         self.at = at;
         self.expected.clear();
         true
+    }
+
+    /// The parser tries dozens of words at each token, and the first letter rules out most of them.
+    fn may_begin(&self, words: &str) -> bool {
+        let initial = |text: &str| text.as_bytes().first().map(u8::to_ascii_lowercase);
+        self.peek().is_some_and(|token| initial(token.text) == initial(words))
     }
 
     /// Consumes words that only SQL has here. An error message does not list them, a completion does.
@@ -160,6 +168,9 @@ impl<'t> Cursor<'t> {
 
     /// True if these words come next, or those of them that come before [`CARET`].
     fn may_follow(&self, words: &str) -> bool {
+        if !self.may_begin(words) {
+            return self.at_symbol(CARET);
+        }
         for (distance, word) in words.split(' ').enumerate() {
             match self.peek_at(distance) {
                 Some(token) if token.is_symbol(CARET) => return true,

@@ -49,7 +49,7 @@ impl Token<'_> {
 
     /// True for this word, ignoring case.
     pub fn is_word(&self, word: &str) -> bool {
-        self.kind == TokenKind::Word && self.text.eq_ignore_ascii_case(word)
+        matches!(self.kind, TokenKind::Word) && self.text.eq_ignore_ascii_case(word)
     }
 
     pub fn is_symbol(&self, symbol: &str) -> bool {

@@ -25,6 +25,11 @@ pub fn set_product(text: &str, broker: &str, product: Option<&str>) -> Option<St
 pub(crate) fn switch_product(text: &str, broker: &str, product: Option<&str>) -> Option<String> {
     let outline = Outline::new(text);
     let text = set_product(&outline.spliced(safeguards::removed(&outline, broker)), broker, product)?;
+    // The page asks this for each product, and most have no safeguards to state.
+    let client = product.and_then(product::find).map(|product| product.client());
+    if !client.is_some_and(|client| client.unconfirmed || client.transient) {
+        return Some(text);
+    }
     let scenario = parse_if_valid(&text);
     let stated =
         scenario.and_then(|scenario| safeguards::stated(&text, &scenario.program, &safeguards::SAFEGUARDS, "on"));

@@ -82,7 +82,7 @@ fn is_missing(program: &Program, service: u16, broker: u16, safeguard: Clause) -
         && blocks.any(|block| needs_confirms(&requests_to(program, block, broker)))
 }
 
-fn requests_to<'p>(program: &'p Program, block: TriggerBlock, broker: u16) -> Vec<&'p Request> {
+fn requests_to(program: &Program, block: TriggerBlock, broker: u16) -> Vec<&Request> {
     let all = block.steps(program).map(|(.., request)| request);
     Vec::from_iter(all.filter(|request| program.party_of(request) == Some(Party::Broker(broker))))
 }

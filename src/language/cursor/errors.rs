@@ -64,6 +64,7 @@ impl Cursor<'_> {
 
 fn unexpected(found: Option<&Token<'_>>, mut expected: Vec<Expected>) -> Problem {
     expected.sort_shared();
+    expected.dedup();
     let words = expected.iter().filter_map(|what| match what {
         Expected::Word(word) => word.split(' ').next(),
         _ => None,

@@ -84,7 +84,11 @@ impl OpenStatement {
 
     /// True if `next` belongs to the statement, whose last line has these tokens.
     fn goes_on(&self, last: &[Token<'_>], next: &FlatLine<'_>) -> bool {
-        let begins = |clauses: &str| clauses.split(',').any(|clause| is_clause(&next.tokens, clause));
+        // Each line comes here, and to seek its first word is much faster than to split the clauses.
+        let first = next.tokens[0].text.to_ascii_lowercase();
+        let begins = |clauses: &str| {
+            clauses.contains(&first) && clauses.split(',').any(|clause| is_clause(&next.tokens, clause))
+        };
         let is_sql = self.is_sql || self.is_definition;
         let is_handler = next.tokens.get(1).is_some_and(|class| is_among(class, ERROR_CLASSES));
         let lacks_verb = self.has_with && self.is_sql && !self.has_verb;
