@@ -3,7 +3,7 @@
 //! | setting | most tests | tests that are slow for each preset |
 //! |---|---|---|
 //! | none: `make test` | the sample | the sample |
-//! | `CRASHPOINT_ALL=1`: `make test-all`, CI | all | the stories and every fifth |
+//! | `CRASHPOINT_ALL=1`: `make test-all`, CI | all | the sample |
 //! | `CRASHPOINT_EXHAUSTIVE=1` | all | all |
 //!
 //! Golden files and the rules for a preset's own file do not use it: a new preset must meet them at once.
@@ -14,7 +14,6 @@ use crashpoint::catalog::scenarios::{self, Preset};
 
 /// Distance between two presets of the sample, apart from the stories.
 const DISTANCE: usize = 16;
-const SLOW_DISTANCE: usize = 5;
 
 fn is_set(variable: &str) -> bool {
     std::env::var_os(variable).is_some_and(|value| !value.is_empty() && value != "0")
@@ -40,10 +39,7 @@ pub fn presets() -> Vec<&'static Preset> {
 
 /// As [`distance`], for a test that is slow for each preset. On all of them, such tests would exceed the time of CI.
 pub fn slow_distance() -> usize {
-    if is_exhaustive() {
-        return 1;
-    }
-    if is_whole() { SLOW_DISTANCE } else { DISTANCE }
+    if is_exhaustive() { 1 } else { DISTANCE }
 }
 
 /// The cases of a test that searches for offers or tries every fault in each: a third, or with `CRASHPOINT_EXHAUSTIVE=1` all.

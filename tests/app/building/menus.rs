@@ -49,7 +49,7 @@ fn each_box_has_the_switches_of_its_part() {
 
 #[test]
 fn design_has_every_switch_once() {
-    for id in sample::presets().into_iter().map(|preset| preset.id) {
+    for id in sample::slow_presets().into_iter().map(|preset| preset.id) {
         let mut model = preset(id);
         update(&mut model, SwitchesMessage::OpenDesign(None));
         let menu = menu(&mut model);

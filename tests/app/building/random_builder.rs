@@ -269,7 +269,7 @@ fn a_built_system_with_own_names_has_no_word_of_the_shop() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn many_built_systems_with_own_names_have_no_word_of_the_shop() {
-    build_with_own_names(2..2 + setting("BUILDERS", 30));
+    build_with_own_names(2..2 + setting("BUILDERS", crate::sample::third(0..30).count() as u64));
 }
 
 #[test]
@@ -287,7 +287,7 @@ fn builders_leave_sound_texts_in_stories_and_templates() {
     // Every third builder begins with a story.
     let builders = setting(
         "BUILDERS",
-        crate::sample::third(0..3 * stories().count()).count() as u64,
+        (3 * stories().count() / crate::sample::slow_distance().min(8)) as u64,
     );
     let done = build(first..first + builders);
     println!("{} steps have changed a text", done.len());

@@ -43,7 +43,7 @@
 //! |---|---|
 //! | `CRASHPOINT_SHOTS` | folder for screenshots: of failed tests, and of `page.screenshot("name")` |
 //! | `CRASHPOINT_SCENARIOS`, `CRASHPOINT_LANGUAGE` | scenarios and language of the module `screenshots` |
-//! | `CRASHPOINT_ALL`, `CRASHPOINT_EXHAUSTIVE` | every fifth preset, or all, in place of the sample |
+//! | `CRASHPOINT_EXHAUSTIVE` | all presets in place of the sample |
 //! | `CRASHPOINT_DIST` | folder of the built page, `dist` by default |
 //! | `CRASHPOINT_AXE` | folder in which the Node package axe-core is installed |
 //! | `CHROME`, `CHROMEDRIVER` | browser and driver, searched on the PATH by default |

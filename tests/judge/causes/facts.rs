@@ -24,6 +24,7 @@ use crashpoint::language;
 use crashpoint::model::program::{Program, Relation};
 use item::ItemScope;
 use stated::Stated;
+use std::sync::LazyLock;
 
 type FactTest = fn(&Stated<'_>) -> bool;
 
@@ -60,6 +61,30 @@ fn split(phrase: &str) -> (&str, &str, &str) {
     first.map_or((phrase, "", ""), |(at, gap)| {
         (&phrase[..at], gap, &phrase[at + gap.len()..])
     })
+}
+
+/// A phrase as it is sought. This file is compiled without optimisation and sees some ten thousand causes, so that is prepared once.
+struct SoughtPhrase {
+    fact: &'static (&'static str, FactTest),
+    lowered: String,
+    /// Its words between the gaps.
+    pieces: Vec<String>,
+}
+
+static PHRASES: LazyLock<Vec<SoughtPhrase>> = LazyLock::new(|| Vec::from_iter(all().map(SoughtPhrase::of)));
+
+impl SoughtPhrase {
+    fn of(fact: &'static (&'static str, FactTest)) -> SoughtPhrase {
+        let lowered = lowered(fact.0);
+        let mut pieces = Vec::new();
+        let mut rest = &*lowered;
+        while !rest.is_empty() {
+            let (piece, _, behind) = split(rest);
+            pieces.push(piece.to_owned());
+            rest = behind;
+        }
+        SoughtPhrase { fact, lowered, pieces }
+    }
 }
 
 /// The words for the processes and places of a program.
@@ -196,15 +221,21 @@ pub fn false_fact(
         !said[..*at].ends_with(|own: char| own.is_alphanumeric() || own == '_')
             || !said[*at..].starts_with(char::is_alphanumeric)
     }));
-    let is_false = |(phrase, holds): &&(&str, FactTest)| {
+    let is_false = |sought: &&SoughtPhrase| {
+        let (phrase, holds) = sought.fact;
         let item = scope.as_ref().filter(|_| !OF_OTHER_ITEMS.contains(phrase));
         let holds = |stated: &Stated<'_>| holds(stated) && (item.is_none() || holds(&Stated { item, ..*stated }));
-        let phrase = lowered(phrase);
         // A phrase can have several readings, as when two databases have tables of one name.
-        let fails_at = |at: &usize| names.readings(&phrase, &said[*at..], known).iter().map(holds).max() == Some(false);
-        said.contains(split(&phrase).0) && starts.iter().any(fails_at)
+        let fails = |text: &str| names.readings(&sought.lowered, text, known).iter().map(holds).max() == Some(false);
+        let texts = starts.iter().map(|at| &said[*at..]);
+        texts.filter(|text| text.starts_with(&sought.pieces[0])).any(fails)
     };
-    all().find(is_false).map(|(phrase, _)| *phrase)
+    let is_said = |sought: &&SoughtPhrase| sought.pieces.iter().all(|piece| said.contains(piece));
+    PHRASES
+        .iter()
+        .filter(is_said)
+        .find(is_false)
+        .map(|sought| sought.fact.0)
 }
 
 /// A sentence loses its capital when it is joined to another one.

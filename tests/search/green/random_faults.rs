@@ -3,6 +3,7 @@
 use super::streams;
 use crate::generated;
 use crate::support::{self, sample};
+use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{FaultFilter, end_of, run};
 use crashpoint::judge::verdict::{Finding, Verdict, assess};
 use crashpoint::model::program::{Fault, FaultKind, FindingKind, PromiseKind, Scenario, TriggerKind};
@@ -100,9 +101,10 @@ fn triggers(scenario: &Scenario) -> impl Iterator<Item = &TriggerKind> {
 fn no_single_fault_breaks_a_design_that_passes() {
     let seed = std::env::var("GENERATED_SEED").map_or(1, |seed| seed.parse::<u64>().expect("a number"));
     let mut random = TestRng::from_seed(RngAlgorithm::ChaCha, &seed.to_le_bytes().repeat(4));
-    let presets = sample::slow_presets()
-        .into_iter()
+    let healthy = scenarios::all()
+        .iter()
         .filter(|preset| preset.text.contains("expect healthy"));
+    let presets = sample::third(healthy);
     let generated = (100 * seed..100 * seed + 60).filter_map(generated::valid_text);
     let texts = presets.map(|preset| preset.text.to_owned()).chain(generated);
 

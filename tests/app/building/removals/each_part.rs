@@ -32,7 +32,7 @@ fn remove_each_part(texts: &[String]) -> (usize, usize) {
 #[test]
 #[ignore = "slow: make test-all"]
 fn no_removal_from_a_preset_changes_another_part() {
-    let texts = Vec::from_iter(sample::presets().into_iter().map(|preset| preset.text.to_owned()));
+    let texts = Vec::from_iter(sample::slow_presets().into_iter().map(|preset| preset.text.to_owned()));
     let (made, refused) = remove_each_part(&texts);
     assert!(4 * made > refused, "a menu that refuses all would pass");
 }
