@@ -29,8 +29,8 @@ test: format ## formatter and native tests, on a sample of the presets; needs on
 test-all: export CRASHPOINT_ALL := 1
 test-all: ## all tests and linters, on more presets; first names the browsers, servers and tools that it will install
 	@tools/setup --announce page $(TEST_JOBS)
-	@tools/stages $(call stages,format) $(call stages,install-tools build-optimised-page | build-tests oracle action library check-native) \
-		$(call stages,$(RELEASE_STAGES) conformance check-wasm dead-code scripts test-tools diagrams parts | native) \
+	@tools/stages $(call stages,format) $(call stages,install-tools build-optimised-page | build-tests oracle action library check-native check-wasm) \
+		$(call stages,$(RELEASE_STAGES) conformance dead-code scripts test-tools diagrams parts | native) \
 		$(call stages,conformance-java)
 
 test-browser: tools-browser build-program $(PAGE)/index.html ## the page in Chromium; ONLY=dragging::, RELEASE=1 for the optimised module

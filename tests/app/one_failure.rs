@@ -100,7 +100,7 @@ fn each_part_points_at_the_same_failure_of_a_shop() {
 #[ignore = "slow: make test-all"]
 fn each_part_points_at_the_same_failure_in_systems_of_real_size_and_in_built_ones() {
     let built = (0..6).map(|seed| crate::building::repairs::built(seed).0.session.text.to_string());
-    for text in SYSTEMS.map(system).into_iter().chain(built) {
+    for text in sample::third(SYSTEMS.map(system).into_iter().chain(built)) {
         let runs = failing_runs(&text);
         assert_slide_has_headline(runs.last().expect("a failing run"));
         runs.iter().for_each(|run| assert_points_at_one_failure(run));

@@ -268,8 +268,7 @@ fn fix_it_makes_each_whole_template_hold() {
         let action = view(&model).verdict.action.clone();
         assert!(matches!(action, CardAction::Accept(offer) if offer.offer == AdviceAction::ShowChanges));
 
-        update(&mut model, ResultMessage::Accept(AdviceAction::ShowChanges));
-        user::compute(&mut model);
+        building::repairs::first_offer(&mut model).expect("an offer");
         update(&mut model, ResultMessage::TakeChange(0));
         let sweep = crashpoint::load(&model.session.text).expect("a valid text").sweep();
         assert!(sweep.verdict().is_healthy(), "{sweep}");

@@ -1,6 +1,6 @@
 //! The comment on a design of one's own.
 
-use super::offers::{changes, comment};
+use super::offers::comment;
 use super::*;
 use crashpoint::app::{comparison, result};
 
@@ -10,7 +10,7 @@ const RIDES: &str = include_str!("../fixtures/size/rides.crash");
 
 fn repaired(design: &str) -> Model {
     let mut model = text(design);
-    changes(&mut model);
+    building::repairs::first_offer(&mut model).expect("an offer");
     update(&mut model, result::ResultMessage::TakeChange(0));
     finish(&mut model);
     model
@@ -70,6 +70,7 @@ fn a_repaired_saga_has_its_steps_its_sql_and_a_test_for_each_failure() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_key_is_the_cure_also_if_a_relay_makes_the_call_and_weak_promises_are_named() {
     let comment = comment(&mut repaired(RIDES));
     assert_has(

@@ -55,6 +55,7 @@ fn a_comment_names_verdict_reason_crash_points_a_design_that_holds_and_the_link(
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_comment_folds_the_settings_that_it_assumes() {
     let comment = out(&["tests/fixtures/size/hotel.crash", "--as", "markdown"]);
     let (open, rest) = comment
@@ -221,6 +222,7 @@ fn a_german_comment_uses_the_nouns_of_its_preset_and_says_steps_in_words() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn two_files_give_a_review_whose_link_gives_it_again() {
     let before = "tests/fixtures/answers/refund.crash";
     let fixed = super::File::new("fixed.crash", super::out(&["repair", before, "--text=1"]).as_bytes());

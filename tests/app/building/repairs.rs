@@ -44,7 +44,7 @@ fn build_on(model: &mut Model, random: &mut Random, additions: usize) {
 }
 
 /// Presses *Fix it*, and waits for the first offer. `None` if there is none.
-fn first_offer(model: &mut Model) -> Option<ChangeView> {
+pub fn first_offer(model: &mut Model) -> Option<ChangeView> {
     finish(model);
     update(model, ResultMessage::Accept(AdviceAction::ShowChanges));
     loop {
@@ -140,26 +140,17 @@ fn flaw(seed: u64) -> Option<String> {
     ))
 }
 
-fn assert_all_end_green(seeds: std::ops::Range<u64>) {
-    let flaws = Vec::from_iter(seeds.filter_map(flaw));
-    assert!(flaws.is_empty(), "{} systems:\n{}", flaws.len(), flaws.join("\n"));
-}
-
 #[test]
-fn a_few_built_systems_end_green() {
+#[ignore = "slow: make test-all"]
+fn built_systems_end_green() {
     let calls_service = |seed| built(seed).0.session.text.contains(".request(");
     assert!(
         (0..3).any(calls_service),
         "no system has the addition “calls a service”"
     );
-    assert_all_end_green(0..3);
-}
-
-#[test]
-#[ignore = "slow: make test-all"]
-fn built_systems_end_green() {
-    let first = setting("REPAIRED_SEED", 3);
-    assert_all_end_green(first..first + setting("REPAIRED", 2));
+    let first = setting("REPAIRED_SEED", 0);
+    let flaws = Vec::from_iter((first..first + setting("REPAIRED", 5)).filter_map(flaw));
+    assert!(flaws.is_empty(), "{} systems:\n{}", flaws.len(), flaws.join("\n"));
 }
 
 #[test]

@@ -229,6 +229,7 @@ fn assert_same_reading(texts: &[(String, String)]) {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_preset_reads_the_same_in_each_spelling() {
     let presets = sample::slow_presets().into_iter();
     assert_same_reading(&Vec::from_iter(

@@ -177,6 +177,7 @@ fn an_offer_names_no_edit_that_a_later_one_has_undone() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn an_offer_names_a_call_in_a_transaction_that_no_run_has_reached() {
     // The handler keeps the call out of an outbox.
     let handler = "m.order_id)\n      on error update orders set status = 'unmailed' where id = 1\n    ack m";

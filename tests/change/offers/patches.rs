@@ -225,6 +225,7 @@ fn an_outage_parks_no_row() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_fault_follows_its_statement_to_the_relay() {
     let mut all = offers(&text("second-publish-lost"));
     all.retain(|offer| offer.text.contains("publish hooks (id = 'evt_1'"));

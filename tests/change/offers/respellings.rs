@@ -247,7 +247,7 @@ fn a_key_or_state_is_found_through_variables_and_other_names() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn no_spelling_brings_back_a_forbidden_offer() {
-    assert_no_forbidden_offer(&RESPELLINGS, support::sample::slow_distance().min(3));
+    assert_no_forbidden_offer(&RESPELLINGS, support::sample::slow_distance().min(5));
 }
 
 fn assert_no_forbidden_offer(respellings: &[(&'static str, Respelling)], distance: usize) {

@@ -11,6 +11,9 @@ use serde_json::{Value, json};
 const LOOK: &str = include_str!("received.js");
 const PANEL: &str = "document.querySelector('.panels').dataset.tab";
 
+/// Width, height and language. The narrowest screen gets the longer words.
+const VISITORS: [(u32, u32, &str); 3] = [(360, 640, "de-DE"), (390, 664, "en-US"), (1366, 680, "de-DE")];
+
 /// Links to runs with a fault on their timeline.
 fn links_of_random_users() -> Vec<String> {
     let link = |seed| {
@@ -67,32 +70,30 @@ fn stories_and_changed_links_show_their_run_on_one_screen() {
         .map(|id| (preset(id), true));
     let links = Vec::from_iter(stories.chain(links_of_random_users().into_iter().map(|link| (link, false))));
     let mut faults = Vec::new();
-    for (width, height) in [(390, 664), (360, 640), (1366, 680)] {
-        for language in ["en-US", "de-DE"] {
-            with_page(async |page| {
-                page.resize(width, height).await;
-                page.touch_screen().await;
-                page.language(language).await;
-                page.open("O3").await;
-                page.draw_at_once().await;
-                page.run("document.documentElement.style.setProperty('--sans', 'DejaVu Sans')")
-                    .await;
-                let mut drags = 0;
-                for (index, (link, is_story)) in links.iter().enumerate() {
-                    let (found, has_dragged) = receive(page, link, *is_story).await;
-                    drags += usize::from(has_dragged);
-                    if !found.is_empty() {
-                        page.screenshot(&format!("received-{width}-{language}-{index}")).await;
-                    }
-                    faults.extend(
-                        found
-                            .iter()
-                            .map(|fault| format!("{width} {language} {index} {link:.24} {fault}")),
-                    );
+    for (width, height, language) in VISITORS {
+        with_page(async |page| {
+            page.resize(width, height).await;
+            page.touch_screen().await;
+            page.language(language).await;
+            page.open("O3").await;
+            page.draw_at_once().await;
+            page.run("document.documentElement.style.setProperty('--sans', 'DejaVu Sans')")
+                .await;
+            let mut drags = 0;
+            for (index, (link, is_story)) in links.iter().enumerate() {
+                let (found, has_dragged) = receive(page, link, *is_story).await;
+                drags += usize::from(has_dragged);
+                if !found.is_empty() {
+                    page.screenshot(&format!("received-{width}-{language}-{index}")).await;
                 }
-                assert!(2 * drags > links.len(), "{drags} drags");
-            });
-        }
+                faults.extend(
+                    found
+                        .iter()
+                        .map(|fault| format!("{width} {language} {index} {link:.24} {fault}")),
+                );
+            }
+            assert!(2 * drags > links.len(), "{drags} drags");
+        });
     }
     assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
 }

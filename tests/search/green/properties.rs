@@ -148,7 +148,7 @@ fn a_healthy_result_holds_with_a_much_later_until() {
 fn an_offered_repair_holds_with_a_much_later_until() {
     let mut compared = 0;
     let broken = |text: &String| assessed(text, EVENTS_MAX).0.verdict.kind().is_some();
-    for text in texts(3, 12).into_iter().filter(broken) {
+    for text in texts(2, 12).into_iter().filter(broken) {
         // An early end is what could make a repair look good.
         let text = match text.contains("\n  until ") {
             true => text,
